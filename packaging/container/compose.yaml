@@ -38,8 +38,12 @@ services:
     command: quptime-http --public 0.0.0.0:9902 --private 0.0.0.0:9903 --metrics 0.0.0.0:9900
     environment:
       QUPTIME_SOCKET: /run/quptime-web/socket
-    # The private view and the metrics have no login.
-    ports: ['9902:9902', '127.0.0.1:9903:9903', '127.0.0.1:9900:9900']
+      # The private view and the metrics have no login, and some engines let the local network reach all ports.
+      # So the server must know the addresses below. A port on loopback then answers no other host.
+      # The names differ from the one in .env, or podman-compose 1.3 would put the unexpanded value into "ports".
+      QUPTIME_PRIVATE_PUBLISHED_ON: 127.0.0.1
+      QUPTIME_METRICS_PUBLISHED_ON: ${QUPTIME_METRICS_ADDRESS:-127.0.0.1}
+    ports: ['9902:9902', '127.0.0.1:9903:9903', '${QUPTIME_METRICS_ADDRESS:-127.0.0.1}:9900:9900']
     volumes: ['socket:/run/quptime-web:ro']
 
   # QUPTIME_BROWSER is 1 (on) or 0 (off). Its login has all rights and secrets of the cluster.
@@ -59,6 +63,9 @@ services:
     mem_limit: 512m
     networks: [browser] # apart from the public web server
     ports: ['127.0.0.1:9904:9904']
+    # The host cannot forward answers with this TTL, so the login answers no other host.
+    sysctls:
+      - net.ipv4.ip_default_ttl=1
     volumes: ['data:/data:ro', 'login:/login', 'spool:/var/tmp']
 
 networks:

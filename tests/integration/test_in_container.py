@@ -93,6 +93,14 @@ def test_the_compose_files_leave_an_installation_as_it_is() -> None:
         assert not set(other.get("networks", ["default"])) & set(cockpit["networks"])
 
 
+def test_the_server_knows_where_its_private_ports_are_published() -> None:
+    web = yaml.safe_load((FOLDER / "compose.yaml").read_text())["services"]["web"]
+    for variable, port in ("QUPTIME_PRIVATE_PUBLISHED_ON", 9903), ("QUPTIME_METRICS_PUBLISHED_ON", 9900):
+        address = web["environment"][variable]
+        assert address in ("127.0.0.1", "${QUPTIME_METRICS_ADDRESS:-127.0.0.1}")
+        assert f"{address}:{port}:{port}" in web["ports"]
+
+
 def test_an_override_can_bring_any_health_check() -> None:
     """podman-compose merges no list with a string, and joins two lists into one command."""
     for name in "compose.yaml", "podman-compose.yaml":

@@ -33,6 +33,7 @@ from service import FirefoxServicePage, ServicePage  # noqa: E402
 
 NAMES = ("alpha", "bravo", "charlie")
 HAS_CHANGES = 5
+ON_THE_LINK = "198.51.100.1"  # this host's address in host_on_the_link()
 WITHOUT_BROWSER = "c06d7715"  # 1.5.0
 
 
@@ -561,15 +562,64 @@ def load_rules(script):
     shell(script.replace("/etc/", "./"))
 
 
-def test_the_rules_of_the_manual_close_the_ports():
+def load_rules_for_containers(vpn_interface):
+    load_rules(commands("Allow only your VPN").replace("wg0", vpn_interface).replace("10.98.0.1", ON_THE_LINK))
+
+
+def own_addresses():
+    """Those of the containers, in the order of SERVICES."""
+    return [output(ENGINE, "exec", name, "hostname", "-i").split()[0] for name in SERVICES]
+
+
+def status_in_network(network, url):
+    """What a proxy in a container would get."""
+    script = f"import urllib.request as r; print(r.build_opener(r.ProxyHandler({{}})).open({url!r}, timeout=20).status)"
+    return int(output(ENGINE, "run", "--rm", "--network", network, "localhost/quptime", "python3", "-c", script))
+
+
+def test_the_private_ports_answer_no_other_host():
     with started("Run a node"), host_on_the_link():
         wait_for_login()
-        node, web, login = (output(ENGINE, "exec", name, "hostname", "-i").split()[0] for name in SERVICES)
-        peers, pages = ("198.51.100.1", 9901), ("198.51.100.1", 9902)
-        targets = {peers, pages, (node, 9901), (web, 9900), (web, 9903), (login, 9904)}
+        _, web, login = own_addresses()
+        public = {(ON_THE_LINK, 9902), (web, 9902)}  # the second shows that the route works
+        private = {(web, 9900), (web, 9903), (login, 9904), *((ON_THE_LINK, port) for port in (9900, 9903, 9904))}
+        assert reached_from_the_link("198.51.100.2", public | private) == public
+
+        for network, address, place in (("container_default", web, "9900/metrics"), ("container_default", web, "9903/"),
+                                        ("container_browser", login, "9904/ping")):
+            wait_for(place, lambda: get(f"http://localhost:{place}")[0] == 200)
+            assert status_in_network(network, f"http://{address}:{place}") == 200
+
+
+def test_one_line_opens_only_the_metrics():
+    with started("Run a node"), host_on_the_link():
+        line = wait_for("the advice", lambda: re.search(
+            r"add the line (\w+=IP) to \.env", shell("docker logs quptime-web 2>&1")), every=0.5)[1]
+        assert example("Scrape the metrics from another host").strip() == line.replace("=IP", "=10.98.0.1")
+        shell(f"echo {line.replace('=IP', f'={ON_THE_LINK}')} >>.env")
+        replace_containers()
+        wait_for_login()
+        with harness.in_namespace("lan"):
+            wait_for("a scrape", lambda: "quptime_info" in get(f"http://{ON_THE_LINK}:9900/metrics")[1])
+        _, web, login = own_addresses()
+        assert not reached_from_the_link("198.51.100.2", {(web, 9903), (ON_THE_LINK, 9903), (login, 9904)})
+        assert "closed" not in shell("docker logs quptime-web 2>&1")
+
+        metrics = {(ON_THE_LINK, 9900), (web, 9900)}
+        load_rules_for_containers("wg0")
+        assert not reached_from_the_link("198.51.100.2", metrics)
+        load_rules_for_containers("lan")
+        assert reached_from_the_link("198.51.100.2", metrics) == {(ON_THE_LINK, 9900)}
+
+
+def test_the_rules_of_the_manual_close_the_peer_port():
+    with started("Run a node"), host_on_the_link():
+        wait_for_login()
+        peers, pages = (ON_THE_LINK, 9901), (ON_THE_LINK, 9902)
+        targets = {peers, pages, (own_addresses()[0], 9901)}
         assert reached_from_the_link("198.51.100.2", targets) == targets
 
-        load_rules(commands("Close the private ports"))
+        load_rules_for_containers("wg0")
         assert reached_from_the_link("198.51.100.2", targets) == {peers, pages}
         load_rules(Page("docs/deployment.md").take("On the public internet")[0].text)
         assert reached_from_the_link("198.51.100.2", targets) == {pages}
@@ -579,8 +629,22 @@ def test_the_rules_of_the_manual_close_the_ports():
             assert get(url)[0] == 200, url
 
 
+def test_the_logs_name_what_a_published_port_lacks():
+    """An override that only publishes the ports, as the manual of 1.8.0 said."""
+    with started("Run a node"), host_on_the_link():
+        pathlib.Path("compose.override.yaml").write_text(f"""services:
+          web: {{ports: ['{ON_THE_LINK}:9900:9900']}}
+          cockpit: {{ports: ['{ON_THE_LINK}:9904:9904']}}""")
+        replace_containers()
+        wait_for_login()
+        assert not reached_from_the_link("198.51.100.2", {(ON_THE_LINK, 9900), (ON_THE_LINK, 9904)})
+        assert "QUPTIME_METRICS_ADDRESS=" in shell("docker logs quptime-web 2>&1")
+        line = re.search(r'the line "(.*?)"', shell("docker logs quptime-cockpit 2>&1"))[1]
+        assert f"    {line}\n" in example("Open it on your phone")
+
+
 def test_a_phone_on_a_further_address():
-    address = "198.51.100.1"
+    address = ON_THE_LINK
     url, nonlocal_bind = f"http://{address}:9904", pathlib.Path("/proc/sys/net/ipv4/ip_nonlocal_bind")
     with started("Run a node"), contextlib.ExitStack() as stack:
         override = example("Open it on your phone").replace("10.98.0.1", address)
@@ -599,12 +663,11 @@ def test_a_phone_on_a_further_address():
         stack.enter_context(host_on_the_link())
         login = output(ENGINE, "exec", "quptime-cockpit", "hostname", "-i").split()[0]
         targets = {(address, 9904), (address, 9903), (WORLD, 9904), (login, 9904)}
-        rules = commands("Close the private ports")
-        load_rules(rules)
+        assert reached_from_the_link("198.51.100.2", targets) == {(address, 9904), (login, 9904)}
+        assert "closed" not in shell("docker logs quptime-cockpit 2>&1")
+        load_rules_for_containers("wg0")
         assert not reached_from_the_link("198.51.100.2", targets)
-        allowing = re.search(r'(?m)^iifname "wg0".*', (ROOT / "docs/containers.md").read_text())[0]
-        allowing = allowing.replace("wg0", "lan").replace("10.98.0.1", address)
-        load_rules(re.sub(r"(?m)^.* drop$", rf"{allowing}\n\g<0>", rules, count=1))
+        load_rules_for_containers("lan")
         assert reached_from_the_link("198.51.100.2", targets) == {(address, 9904)}
         guards.log_in(LOGIN_URL, password)
 
