@@ -41,7 +41,8 @@ FORMER_VALUES = {
 # A node that did not know those names has edited these checks. It kept the earlier values, HTTPS and a cron line.
 EDITED_VALUES = {"stale": {"dns_record": "MX"}, "stale-cron": {"schedule": "*-01-01 05:00 UTC"}}
 # Only releases before 1.8.0 needed these members. A path begins with the method, or with the kind of record.
-NEEDLESS_MEMBERS = r"\.wording$|^register.change.change.planned$|^alert.credentials.(corrects_presets|knows_proxy)$"
+NEEDLESS_MEMBERS = (r"\.wording$|^register.change.change.planned$|^alert.credentials.(corrects_presets|knows_proxy)$"
+                    r"|^join.probe.n_(peers|checks|alerts)$")
 
 
 def lines(path):

@@ -490,5 +490,18 @@ def test_quptime_http_of_the_last_release():
             assert_serves(f"{root}/", FINDING)
 
 
+# ---- the peer port ----
+
+def test_a_node_with_a_check_is_never_added():
+    for ours, theirs in (THIS, LAST), (LAST, THIS):
+        with cluster_of(ours, 1) as cluster:
+            host = add_host(cluster, theirs)
+            host.init(cluster.secret)
+            host.quctl("check", "add", "tcp", "own", "127.0.0.1:9", "--interval", "1h")
+            done = cluster.nodes[0].quctl("node", "add", host.advertise, "--yes", check=False)
+            assert done.returncode != 0 and "already has a cluster" in done.stderr, done
+            assert "checks: 1" not in done.stderr and host.check_state("own"), done
+
+
 if __name__ == "__main__":
     main(globals())

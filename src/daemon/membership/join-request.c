@@ -147,24 +147,16 @@ Adoptions *adoptions_free(Adoptions *adoptions) {
 
 void join_request_state(const LocalNode *local, JoinState *state) {
         state->advertise = g_strdup(local->files->config->advertise);
-        state->n_peers = local_count(local, RECORD_PEER);
-        state->n_checks = n_own_checks(local);
-        state->n_alerts = local_count(local, RECORD_ALERT);
         state->is_free = local_is_free(local);
 }
 
-static void refuse(const LocalNode *local, const Joiner *joiner, TransportCall *call) {
-        _cleanup_(join_state_freep) JoinState *state = join_state_new();
-        g_autofree char *text = NULL;
-
-        join_request_state(local, state);
-        text = join_state_refusal(state);
+static void refuse(const Joiner *joiner, TransportCall *call) {
         journal_event(EVENT_JOIN_FAILED,
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, joiner->address },
                                         { JOURNAL_NODE, joiner->node_id }),
                         "Rejected the request of node %s at %s to join its cluster: %s", joiner->node_id,
-                        joiner->address, text);
-        transport_call_fail(call, text);
+                        joiner->address, JOIN_NOT_FREE_TEXT);
+        transport_call_fail(call, JOIN_NOT_FREE_TEXT);
 }
 
 static void consent(const LocalNode *local, TransportCall *call) {
@@ -188,7 +180,7 @@ void join_request_call(Adoptions *adoptions, const Joiner *joiner, const char *m
                 transport_call_fail(call, "The cluster secret was proven for another cluster.");
         /* Two members may add this node at once. After an error, the second one would remove it again. */
         else if (!local_is_free(local) && !(adopts && is_member_of(local->value, offer->cluster_id)))
-                refuse(local, joiner, call);
+                refuse(joiner, call);
         else if (strcmp(method, METHOD_JOIN_OFFER) == 0)
                 consent(local, call);
         else if (!adopts)

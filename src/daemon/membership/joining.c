@@ -124,15 +124,13 @@ Joining *joining_free(Joining *joining) {
 static void on_probed(void *userdata, int error, const char *fingerprint, const JoinState *state,
                 const char *text) {
         Call *call = userdata; /* the manager's, which outlives the transport */
-        g_autofree char *refusal = NULL;
 
         if (error < 0) {
                 call_fail(call, CHANGE_REFUSED, "%s", text ?: g_strerror(-error));
                 return;
         }
         if (!state->is_free) {
-                refusal = join_state_refusal(state);
-                call_fail(call, CHANGE_REFUSED, "%s", refusal);
+                call_fail(call, CHANGE_REFUSED, JOIN_NOT_FREE_TEXT);
                 return;
         }
         call_answer(call, &(ManagerAnswer){

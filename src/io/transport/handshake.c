@@ -45,9 +45,6 @@ static const Field join_state_fields[] = {
         FIELD(JoinState, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
         FIELD(JoinState, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(JoinState, is_free, FIELD_BOOL),
-        FIELD(JoinState, n_peers, FIELD_UINT),
-        FIELD(JoinState, n_checks, FIELD_UINT),
-        FIELD(JoinState, n_alerts, FIELD_UINT),
 };
 const ObjectType join_state_type = OBJECT_TYPE(JoinState, "state", join_state_fields);
 

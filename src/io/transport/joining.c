@@ -108,14 +108,6 @@ static void G_GNUC_PRINTF(3, 4) fail(JoinSession *session, int error, const char
         (void) join_session_free(session);
 }
 
-char *join_state_refusal(const JoinState *state) {
-        return g_strdup_printf("The new node already has a cluster (nodes: %" G_GUINT64_FORMAT
-                               ", checks: %" G_GUINT64_FORMAT ", alerts: %" G_GUINT64_FORMAT
-                               "). To keep that cluster, run \"quctl node add\" on the new node instead. To "
-                               "discard it, run \"quctl node reset\" and \"quctl init\" on the new node.",
-                        state->n_peers, state->n_checks, state->n_alerts);
-}
-
 static void fail_connection(JoinSession *session, int error, const char *address, const char *why) {
         if (session->invitation)
                 fail(session, error,

@@ -10,19 +10,18 @@
 
 #include "transport/transport.h"
 
-/* What a node reveals to an unauthenticated client: enough to explain why it cannot join. */
+/* What a node reveals to an unauthenticated client: whether it can join, but not what it has. */
 struct JoinState {
         char *node_id;
         char *advertise;
         char *cluster_id;
         bool is_free; /* can join: only voter, no checks, no alerts */
-        uint64_t n_peers;
-        uint64_t n_checks;
-        uint64_t n_alerts;
 };
 DECLARE_OBJECT(JoinState, join_state);
-/* The error for a node that is not free. The caller frees it. */
-char *join_state_refusal(const JoinState *state);
+#define JOIN_NOT_FREE_TEXT                                                                                  \
+        "The new node already has a cluster with checks, alerts or other nodes. To keep that cluster, run " \
+        "\"quctl node add\" on the new node instead. To discard it, run \"quctl node reset\" and "          \
+        "\"quctl init\" on the new node."
 
 /* ---- on the node that runs "quctl node add" ---- */
 

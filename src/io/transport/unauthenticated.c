@@ -101,7 +101,7 @@ static char *why_not_joinable(Connection *connection) {
         if (!admission_may_join(&transport->admission, &key, transport_now(transport)))
                 return g_strdup("The new node has seen too many failed joins. Wait a minute and try again.");
         get_state(transport, state);
-        return state->is_free ? NULL : join_state_refusal(state);
+        return state->is_free ? NULL : g_strdup(JOIN_NOT_FREE_TEXT);
 }
 
 static void on_wrong_proof(Connection *connection, const Envelope *envelope) {

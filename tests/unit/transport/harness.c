@@ -127,8 +127,6 @@ static void on_join_state(void *userdata, JoinState *state) {
         Node *node = userdata;
 
         state->is_free = node->join.is_free;
-        state->n_peers = node->join.n_peers;
-        state->n_checks = node->join.n_checks;
 }
 
 static void on_join_call(void *userdata, const Joiner *joiner, const char *method, const char *params,

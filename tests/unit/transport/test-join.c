@@ -47,7 +47,6 @@ static void pair(Node **ret_a, Node **ret_b) {
         *ret_b = node_new("b", "127.0.0.1", "bbbb");
         transport_set_join_key((*ret_b)->transport, &test_key);
         (*ret_b)->join.is_free = true;
-        (*ret_b)->join.n_peers = 1;
 }
 
 static void test_probe(void) {
@@ -55,14 +54,12 @@ static void test_probe(void) {
         Node *a, *b;
 
         pair(&a, &b);
-        b->join.n_checks = 7;
         probe(a, b->address, &answer);
         g_assert_cmpint(answer.error, ==, 0);
         g_assert_cmpstr(answer.fingerprint, ==, identity_fingerprint_text(b->identity));
         g_assert_cmpstr(answer.state->node_id, ==, b->node_id);
         g_assert_cmpstr(answer.state->cluster_id, ==, "bbbb");
         g_assert_true(answer.state->is_free);
-        g_assert_cmpuint(answer.state->n_checks, ==, 7);
         answer_done(&answer);
         node_free(a);
         node_free(b);
@@ -211,10 +208,10 @@ static void test_refusals(void) {
         answer_done(&answer);
 
         transport_set_join_key(b->transport, &test_key);
-        b->join = (JoinState){ .n_peers = 3, .n_checks = 12 };
+        b->join = (JoinState){ .is_free = false };
         invite(a, b->address, identity_fingerprint(b->identity), &test_key, &answer);
         g_assert_cmpint(answer.error, ==, -EREMOTE);
-        g_assert_nonnull(strstr(answer.text, "has a cluster (nodes: 3, checks: 12,"));
+        g_assert_nonnull(strstr(answer.text, "already has a cluster with checks, alerts or other nodes"));
         g_assert_nonnull(strstr(answer.text, "quctl node reset"));
         answer_done(&answer);
 
