@@ -1056,7 +1056,8 @@
     <!--
       GetReport: Returns the availability, with one row for each check. The call reads this node's copy of the
       history, and needs no quorum. See quptime-reports(7). All keys of the filter are optional:
-      - checks (as): IDs or names, also of removed checks; a name means the newest check that has had it
+      - checks (as): IDs or names, also of removed checks; a name means each check that had it in the range, and
+        the newest check that has it as its last name
       - tags (as): selects by the newest tags of a check; without checks and tags, all checks are selected
       - from, to (s): the range in RFC 3339, without its end; "to" defaults to "until" of the answer, and "from"
         to seven days before "to"

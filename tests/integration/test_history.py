@@ -355,5 +355,22 @@ def test_a_backup_restores_the_old_cluster_and_a_new_one():
         wait_for("the secret", lambda: "the-secret" in (others[0].dir / "cluster.yaml").read_text())
 
 
+def test_a_name_covers_the_check_that_was_removed():
+    with Cluster(1, timing=TIMING) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "tcp", "web", "127.0.0.1:9", "--interval", "1s")
+        (outage,) = wait_for("the outage", lambda: rows(node, "outage"), every=0.5)
+        time.sleep(2)  # the history counts whole seconds
+        node.quctl("check", "remove", "web")
+        node.quctl("check", "add", "tcp", "web", f"127.0.0.1:{TcpTarget().start().port}", "--interval", "1s")
+        cluster.all_see("web", "up")
+
+        wait_for("both checks in the report", lambda: len(ask(node, "report", "web") or []) == 2, every=0.5)
+        assert {(row["removed"], row["incidents"]) for row in ask(node, "report", "web")} == {(True, 1), (False, 0)}
+        assert [row["check_id"] for row in rows(node, "outage")] == [outage["check_id"]]
+        assert len(ask(node, "report", node.check_state("web")["id"])) == 1
+        node.quctl("history", "withdraw", "web", "--outage", outage["start"], "--reason", "a typo")
+
+
 if __name__ == "__main__":
     harness.main(globals())

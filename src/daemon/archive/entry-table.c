@@ -547,6 +547,45 @@ static void dated_event_clear(void *p) {
         (void) history_event_free(((DatedEvent *) p)->event);
 }
 
+/* Decodes only the events that contain the quoted name, because a snapshot lists all checks. */
+static int add_named_in(const char *body, const char *name, const char *quoted, GHashTable *ids) {
+        _cleanup_(scan_done) Scan scan = {};
+        bool first = true;
+
+        if (scan_init(&scan, body, strlen(body)) < 0 || enter_events(&scan) < 0)
+                return -EBADMSG;
+        while (scan_next(&scan, ']', &first) > 0) {
+                _cleanup_(history_event_freep) HistoryEvent *event = NULL;
+                const char *text = scan.p;
+
+                if (scan_skip(&scan) < 0)
+                        return -EBADMSG;
+                if (!g_strstr_len(text, scan.p - text, quoted))
+                        continue;
+                if (codec_decode(&history_event_type, text, (size_t) (scan.p - text), (void **) &event,
+                                    NULL) < 0)
+                        return -EBADMSG;
+                if (names_check(event) && g_strcmp0(event->name, name) == 0)
+                        (void) g_hash_table_add(ids, g_strdup(event->check));
+        }
+        return 0;
+}
+
+/* The index has only the last name of each check. */
+int entry_table_find_named(HistoryDb *db, const char *name, const HistoryRange *numbers, GHashTable *ids) {
+        _cleanup_(history_rows_releasep) HistoryRows *rows = NULL;
+        g_autoptr(GString) quoted = g_string_new(NULL);
+        int r;
+
+        codec_append_text(quoted, name);
+        r = history_db_select(db, &rows,
+                        "SELECT body FROM entry WHERE number BETWEEN ? AND ? AND instr(body, ?)", "iis",
+                        numbers->first, numbers->last, quoted->str);
+        while (r >= 0 && (r = history_rows_next(rows)) > 0)
+                r = add_named_in(history_rows_text(rows, 0), name, quoted->str, ids);
+        return r;
+}
+
 int entry_table_read_events(HistoryDb *db, int64_t subject, const HistoryRange *numbers, GArray **ret) {
         g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(DatedEvent));
 

@@ -34,6 +34,8 @@ int entry_table_find_holes(HistoryDb *db, const History *history, GArray **ret);
 int entry_table_read_events(HistoryDb *db, int64_t subject, const HistoryRange *numbers, GArray **ret);
 /* Likewise, all note events of the history. See archive/withdrawals.h. */
 int entry_table_read_notes(HistoryDb *db, const History *history, GArray **ret);
+/* Adds the IDs of the checks that have this name in one of these entries. ids: a set that frees its keys */
+int entry_table_find_named(HistoryDb *db, const char *name, const HistoryRange *numbers, GHashTable *ids);
 /* The subject of a check ID, which is added if necessary. */
 int entry_table_add_subject(HistoryDb *db, const char *check_id, int64_t *ret);
 

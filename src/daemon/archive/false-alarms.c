@@ -134,12 +134,26 @@ static int run_find(HistoryDb *db, const History *history, void *userdata) {
         const char *unknown;
         int r;
 
-        r = subjects_select(db, &filter, &subjects, &unknown);
+        r = history_reader_new(db, history, correction->at, correction->at + SEARCHED_SEC, &reader);
+        if (r < 0)
+                return r;
+
+        const SubjectPeriod period = history_reader_period(reader);
+
+        r = subjects_select_from(db, &filter, &period, /* first= */ "", G_MAXUINT, &subjects, &unknown);
         if (r == -ENOENT)
                 return FAIL(r, &correction->error, UNKNOWN_SUBJECT_FORMAT, correction->check);
-        if (r >= 0)
-                r = history_reader_new(db, history, correction->at, correction->at + SEARCHED_SEC, &reader);
-        return r < 0 ? r : describe_outage(correction, reader, subjects->pdata[0], history->until);
+        if (r < 0)
+                return r;
+
+        /* The outage may be that of an earlier check with this name. */
+        FOREACH (const Subject, subject, subjects) {
+                g_clear_pointer(&correction->error, g_free);
+                r = describe_outage(correction, reader, subject, history->until);
+                if (r != -ENOENT || correction->event->check)
+                        break;
+        }
+        return r;
 }
 
 /* ---- after the commit ---- */

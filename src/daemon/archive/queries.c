@@ -261,12 +261,16 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
         }
         part.range = range_of(query->filter, part.history.until);
 
-        r = subjects_select_from(db, query->filter, query->cursor.check_id, PART_SUBJECTS_MAX,
-                        &part.subjects, &query->unknown);
-        if (r >= 0)
-                r = entry_table_since(db, &part.history, &since);
+        r = entry_table_since(db, &part.history, &since);
         if (r >= 0)
                 r = history_reader_new(db, &part.history, part.range.start, part.range.end, &part.reader);
+        if (r < 0)
+                return r;
+
+        const SubjectPeriod period = history_reader_period(part.reader);
+
+        r = subjects_select_from(db, query->filter, &period, query->cursor.check_id, PART_SUBJECTS_MAX,
+                        &part.subjects, &query->unknown);
         if (r >= 0)
                 r = query->lists_incidents ? fill_incidents(&part) : fill_report(&part);
         if (r < 0)

@@ -138,6 +138,10 @@ const ClusterPast *history_reader_cluster(const HistoryReader *reader) {
         return reader->near.cluster;
 }
 
+SubjectPeriod history_reader_period(const HistoryReader *reader) {
+        return (SubjectPeriod){ reader->range, reader->near.cluster->numbers };
+}
+
 int history_reader_notes(HistoryReader *reader, GArray **ret) {
         const HistoryRange all = { reader->history->first, reader->history->next - 1 };
         const HistoryDb *db = reader->db;

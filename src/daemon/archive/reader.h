@@ -5,6 +5,7 @@
  * archive/archive.h. Instants are Unix seconds. */
 
 #include "archive/database.h"
+#include "archive/subjects.h"
 #include "history/check-past.h"
 
 typedef struct HistoryReader HistoryReader;
@@ -16,6 +17,8 @@ DEFINE_CLEANUP(HistoryReader, history_reader_free);
 
 const ClusterPast *history_reader_cluster(
                 const HistoryReader *reader); /* gaps, and whether it is complete */
+
+SubjectPeriod history_reader_period(const HistoryReader *reader);
 
 /* An unknown check is always absent. An incident may be cut off outside the range. */
 int history_reader_check(HistoryReader *reader, const char *check_id, CheckPast **ret);

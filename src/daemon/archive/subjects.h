@@ -5,6 +5,7 @@
 
 #include "api/history.h"
 #include "archive/database.h"
+#include "history/cluster-past.h"
 
 #define UNKNOWN_SUBJECT_FORMAT                                                                              \
         "The history on this node has no check \"%s\". To list its checks, run \"quctl report\"."
@@ -13,13 +14,20 @@ typedef struct Subject {
         char *check_id;
         char *name;
         int64_t key;   /* in the index of events */
-        bool is_named; /* by the filter, not only by a tag */
+        bool is_named; /* the filter has its ID, or it is the newest check with a name of the filter */
 } Subject;
+
+/* The time of a query, and the entries that describe it. */
+typedef struct SubjectPeriod {
+        Interval time;
+        HistoryRange numbers;
+} SubjectPeriod;
 
 /* *ret: of Subject, which it frees, sorted by ID. If several checks have had a name, it means the newest.
  * -ENOENT: *reterr_unknown, borrowed from the filter, names no check. */
 int subjects_select(
                 HistoryDb *db, const HistoryFilter *filter, GPtrArray **ret, const char **reterr_unknown);
-/* The same, but at most `max` of them, from the ID `first` on. */
-int subjects_select_from(HistoryDb *db, const HistoryFilter *filter, const char *first, unsigned max,
-                GPtrArray **ret, const char **reterr_unknown);
+/* The same, but at most `max` of them, from the ID `first` on. With a period, a name also means each other
+ * check that had it in that time. */
+int subjects_select_from(HistoryDb *db, const HistoryFilter *filter, const SubjectPeriod *period,
+                const char *first, unsigned max, GPtrArray **ret, const char **reterr_unknown);

@@ -196,12 +196,51 @@ static void test_subjects_in_parts(Fixture *f, const void *data) {
                 g_autoptr(GPtrArray) subjects = NULL;
                 const char *unknown;
 
-                g_assert_cmpint(subjects_select_from(f->db, &filter, cases[i].first, cases[i].max, &subjects,
-                                                &unknown),
+                g_assert_cmpint(subjects_select_from(f->db, &filter, /* period= */ NULL, cases[i].first,
+                                                cases[i].max, &subjects, &unknown),
                                 ==, 0);
                 FOREACH (const Subject, subject, subjects)
                         g_string_append(ids, subject->check_id);
                 g_assert_cmpstr(ids->str, ==, cases[i].ids);
+        }
+}
+
+#define NAMED(id, name) "{'kind':'check','check':'" id "','name':'" name "'}"
+
+/* a is removed, b is renamed, and c has the name now. */
+static void test_subjects_by_name(Fixture *f, const void *data) {
+        static const struct {
+                const char *word;
+                Interval time;
+                const char *ids;
+        } cases[] = {
+                { "shop", { 0, 400 }, "abc" },
+                { "shop", { 0, 50 }, "ac" },
+                { "shop", { 100, 150 }, "c" },
+                { "shop", { 250, 400 }, "bc" },
+                { "shop", { 300, 400 }, "c" },
+                { "new", { 0, 400 }, "b" },
+                { "new", { 250, 400 }, NULL },
+                { "c", { 0, 400 }, "c" },
+        };
+
+        store(f, 1, START, SNAPSHOT "," NAMED("a", "shop") "," NAMED("b", "new") "," NAMED("d", "shops"));
+        store(f, 2, START + 100, "{'kind':'check','check':'a','removed':true}");
+        store(f, 3, START + 200, NAMED("b", "shop"));
+        store(f, 4, START + 300, NAMED("b", "old") "," NAMED("c", "shop"));
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                const HistoryFilter filter = { .checks = (char *[]){ (char *) cases[i].word, NULL } };
+                const SubjectPeriod period = { { START + cases[i].time.start, START + cases[i].time.end },
+                        { 1, 4 } };
+                g_autoptr(GString) ids = g_string_new(NULL);
+                g_autoptr(GPtrArray) subjects = NULL;
+                const char *unknown;
+
+                g_assert_cmpint(subjects_select_from(f->db, &filter, &period, "", 9, &subjects, &unknown),
+                                ==, cases[i].ids ? 0 : -ENOENT);
+                FOREACH (const Subject, subject, subjects)
+                        g_string_append(ids, subject->check_id);
+                g_assert_cmpstr(ids->str, ==, cases[i].ids ?: "");
         }
 }
 
@@ -719,6 +758,7 @@ int main(int argc, char **argv) {
                 { "/archive/entries/late-withdrawal", test_late_withdrawal },
                 { "/archive/entries/long-unstable-period", test_long_unstable_period },
                 { "/archive/subjects/in-parts", test_subjects_in_parts },
+                { "/archive/subjects/by-name", test_subjects_by_name },
                 { "/archive/damage/accepted-loss", test_accepted_loss },
                 { "/archive/damage/file", test_damaged_file },
                 { "/archive/damage/foreign-file", test_foreign_file },
