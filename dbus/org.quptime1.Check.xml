@@ -25,7 +25,8 @@
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Target: A URL, host:port, host, unit or command, depending on Type. Empty for a beat check. -->
+    <!-- Target: A URL, host:port, host, unit or command, depending on Type. Empty for a beat check. In a URL, ***
+      replaces the login and each key. -->
     <property name="Target" type="s" access="read"/>
 
     <!-- Interval: The effective time between probes. -->
@@ -205,6 +206,9 @@
     <!-- CertificateHost: The host that serves that certificate after a redirect, with its port unless that is 443.
       Empty if the target itself serves it. -->
     <property name="CertificateHost" type="s" access="read"/>
+
+    <!-- KeyDigest: A few hexadecimal digits that change with the keys in Target. Empty if it has none. -->
+    <property name="KeyDigest" type="s" access="read"/>
 
     <!-- LastBeat: The time of the last beat, or empty. -->
     <property name="LastBeat" type="s" access="read"/>

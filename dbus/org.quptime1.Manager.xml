@@ -18,7 +18,7 @@
   unknown key is an error.
 
   Secrets are write-only. A secret that is set is shown as the dictionary {"kept": true}. Writing that dictionary
-  leaves the secret unchanged. The user and password in a URL are shown as ***, which works in the same way. The
+  leaves the secret unchanged. The login and the keys in a URL are shown as ***, which works in the same way. The
   secret of an alert or a check may also be {"credential": NAME}. SECRETS in quptime-cluster.yaml(5) explains
   credentials, and lists the changes after which you must send a secret again.
 
@@ -1278,8 +1278,8 @@
       - from, to (s): the old and the new value, as one line for people. If they are equal, the difference is hidden.
       - lost (as): the recipients or conditions that the field no longer has
 
-      *** replaces secrets, request bodies and the values of most headers. In a URL, it replaces the login, the values
-      of the query, and what looks like a token.
+      *** replaces secrets, request bodies and the values of most headers. In a URL, it replaces the login and the
+      keys.
     -->
     <method name="ListEditedFields">
       <arg type="t" name="version" direction="in"/>

@@ -250,6 +250,7 @@ type CheckInfo = {
     certificate_expires: Time;
     certificate_warning: Time;
     certificate_host: string;
+    key_digest: string;
     last_beat: Time;
     beat_duration: Duration;
     beat_message: string;

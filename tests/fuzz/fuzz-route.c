@@ -3,6 +3,7 @@
  * private view, then a body. */
 #include "base/limits.h"
 #include "base/secret.h"
+#include "base/url-mask.h"
 #include "http/beat-path.h"
 #include "http/private-guard.h"
 #include "http/probe-targets.h"
@@ -101,10 +102,10 @@ static void try_target(char *target) {
         (void) probe_targets_free(targets);
 }
 
-/* No text around a URL uncovers its query. */
+/* No text around a URL uncovers its key. */
 static void try_private(const char *text) {
-        g_autofree char *planted = g_strconcat(text, "https://example.org/?planted ", text, NULL);
-        g_autofree char *masked = private_mask(planted);
+        g_autofree char *planted = g_strconcat(text, " https://example.org/?key=planted ", text, NULL);
+        g_autofree char *masked = text_mask_urls(planted);
 
         PROMISE(strstr(text, "planted") || !strstr(masked, "planted"));
         PROMISE(!private_host_is_allowed(text) || !strpbrk(text, "/@, "));

@@ -30,6 +30,7 @@ foreach t : [
         'tls',
         'oauth',
         'quote_body',
+        'url_keys',
         'beat',
         'beat_tls',
         'brokers',

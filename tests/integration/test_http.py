@@ -337,11 +337,11 @@ def test_private_view():
         node.init(cluster.secret)
         cluster.settled()
         node.quctl("check", "add", "http", name, "http://127.0.0.1:9/health?key=planted", "--bearer", "planted",
-                   "--header", "X-Shop: planted", "--data", "planted", "--description", "<b>no /wiki?planted",
+                   "--header", "X-Shop: planted", "--data", "planted", "--description", "<b>no /wiki?key=planted",
                    "--interval", "1s", "--timeout", "1s")
         node.quctl("check", "add", "beat", "job", "--every", "1d", "--token", "planted-planted-planted")
         cluster.all_see(name, "down")
-        node.quctl("beat", "job", "--fail", "--message", "<b>no https://ann:planted@example.org/?planted")
+        node.quctl("beat", "job", "--fail", "--message", "<b>no https://ann:planted@example.org/?key=planted")
         cluster.all_see("job", "down")
 
         def seen(address, *words):
@@ -351,9 +351,9 @@ def test_private_view():
                 return status == 200 and all(word in text for word in words)
             wait_for(f"{words} in {address}", has_all, 60)
 
-        reason = "&lt;b&gt;no https://***@example.org/?***"
-        seen("/", "<h1>2 of 2 checks are down", "availability", "connection refused", "/health?***", reason)
-        seen(path, "<h1>&lt;b&gt;shop/1 is down", 'data-heading="VOTE"', "X-Shop", "ongoing", "/wiki?***</p>")
+        reason = "&lt;b&gt;no https://***@example.org/?key=***"
+        seen("/", "<h1>2 of 2 checks are down", "availability", "connection refused", "/health?key=***", reason)
+        seen(path, "<h1>&lt;b&gt;shop/1 is down", 'data-heading="VOTE"', "X-Shop", "ongoing", "/wiki?key=***</p>")
         seen("/check/" + node.check_state("job")["id"], "<h1>job is down", reason)
         assert {get(root + other)[0] for other in ("/check/", "/check/jo", "/check/%ff", "/metrics", "/beat/")} == {404}
         assert get(root + "/", method="POST")[0] in (405, 413)

@@ -150,7 +150,7 @@ def test_secrets_in_public_settings():
                                           "mattermost": {"webhook-url": "https://a.test/", "channel": "${KEY}"}},
                              "endpoints": [{"name": name, **settings} for name, settings in own.items()]},
                    KEY="hunter.1", SOCKET="wss://b.test/hunter2", N="1")
-    expect(done, {"send": ({}, "the text in send"), "query": ({}, "the key in the query"),
+    expect(done, {"send": ({}, "the text in send"), "query": ({}, None),
                   "path": ({}, "$KEY in target"), "whole": ({}, "$SOCKET in target"),
                   "regex": ({}, "$KEY in body_regex"), "hidden": ({}, None)})
     expect(done, {"slack": ({}, None), "mattermost": ({}, "$KEY in channel")}, "alerts")

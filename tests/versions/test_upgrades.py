@@ -13,6 +13,7 @@ import tempfile
 
 import released
 import kuma_site
+import test_url_keys as keys
 from harness import Cluster, HttpTarget, Node, SmtpReceiver, TcpTarget, Webhook, main, wait_for
 from importing import folder
 from released import LAST, TOO_OLD
@@ -488,6 +489,43 @@ def test_quptime_http_of_the_last_release():
         wait_for("the failed job", lambda: "exit status 3: Disk full" in node.check_state("job")["detail"])
         with served(node, private=True, program=program) as root:
             assert_serves(f"{root}/", FINDING)
+
+
+# ---- keys in URLs ----
+
+def test_an_incident_ends_with_the_key_in_its_labels():
+    with cluster_of(LAST, 1) as cluster:
+        outage = keys.begin_outage(cluster.nodes[0])
+        await_rise(restart(cluster.nodes[0], THIS))
+        assert keys.end_outage(*outage).endswith(keys.PATH)
+
+
+def test_a_restored_incident_ends_with_the_key_in_its_labels():
+    for version_of_backup in LAST, THIS:
+        with cluster_of(LAST, 1) as cluster:
+            outage = keys.begin_outage(cluster.nodes[0])
+            node = restart(cluster.nodes[0], version_of_backup)
+            cluster.settled()
+            assert keys.end_after_a_restore(node, *outage).endswith(keys.PATH)
+
+
+def test_a_master_of_the_last_release_stores_no_mask():
+    url = "http://127.0.0.1:9"
+    with cluster_of(LAST) as cluster:
+        master, _, follower = cluster.nodes
+        master.quctl("check", "add", "http", "api", url + keys.PATH, "--interval", "1h")
+        restart(follower, THIS)
+        await_all_nodes(cluster)
+        assert url + keys.MASKED in follower.quctl("check", "show", "api").stdout
+
+        follower.quctl("check", "edit", "api", "--target", url + keys.MASKED + "0", "--interval", "2h")
+        assert keys.stored_target(master, "api") == url + keys.PATH + "0"
+        masked = configuration(cluster).replace(keys.KEY, "***").replace(keys.SHORT_KEY, "***")
+        follower.quctl("config", "apply", "-", input=masked.replace("page=20", "page=2"))
+        for command in ("edit", "api", "--target", "http://127.0.0.1:7" + keys.MASKED), \
+                ("add", "http", "copy", url + keys.MASKED):
+            assert "enter them again" in follower.quctl("check", *command, check=False).stderr
+        assert keys.stored_target(master, "api") == url + keys.PATH and "***" not in configuration(cluster)
 
 
 # ---- the peer port ----

@@ -18,6 +18,7 @@ room_sources = files(
         'document.c',
         'edited.c',
         'editor.c',
+        'exported-keys.c',
         'fields.c',
         'headlines.c',
         'history-filter.c',

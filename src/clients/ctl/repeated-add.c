@@ -90,8 +90,18 @@ static bool repeat_init(Repeat *repeat, const Context *context) {
 typedef enum Comparison {
         COMPARISON_EQUAL,
         COMPARISON_DIFFERENT,
-        COMPARISON_SECRET /* the value contains a login, so it is not shown, and may be the same */
+        COMPARISON_SECRET /* the value contains a login or a key, so it is not shown, and may be the same */
 } Comparison;
+
+/* The daemon has masked the keys of the existing target. */
+static bool has_same_keys(const CheckInfo *existing, const Check *wanted) {
+        g_autofree char *shown = check_target_masked(wanted),
+                        *without_login = check_target_without_login(wanted);
+
+        return g_strcmp0(without_login, wanted->target) == 0 &&
+               g_strcmp0(shown, existing->check.target) == 0 &&
+               check_shows_keys_of(&existing->check, existing->key_digest, wanted->target);
+}
 
 /* text or list: the typed value. A value that cannot be compared counts as different. */
 static Comparison compare(const Repeat *repeat, const char *name, const char *text, char *const *list) {
@@ -123,6 +133,8 @@ static Comparison compare(const Repeat *repeat, const char *name, const char *te
         secret_mask(type, masked);
         if (!object_field_equal(field, wanted, masked))
                 comparison = COMPARISON_SECRET;
+        if (field == object_field(&check_type, "target") && has_same_keys(repeat->existing, wanted))
+                comparison = COMPARISON_EQUAL;
         (void) object_free(type, wanted);
         (void) object_free(type, masked);
         return comparison;

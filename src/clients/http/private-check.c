@@ -3,6 +3,7 @@
 /* One check in the private view: its cause and its past, then what `quctl why` tells. */
 
 #include "base/text.h"
+#include "base/url-mask.h"
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/table.h"
@@ -28,7 +29,7 @@ static const char *predicate_of(const CheckInfo *check) {
         }
 }
 
-/* A URL with a hidden login or query would lead elsewhere, so it stays text. */
+/* A URL with a hidden login or key would lead elsewhere, so it stays text. */
 static void put_url(Writer *out, const char *url) {
         g_autofree char *page = g_strndup(url, strcspn(url, "#"));
 
@@ -39,7 +40,7 @@ static void put_url(Writer *out, const char *url) {
 }
 
 static void put_description(Writer *out, const char *description) {
-        g_autofree char *masked = private_mask(description);
+        g_autofree char *masked = text_mask_urls(description);
         g_auto(GStrv) parts =
                         g_regex_split_simple("(https?://[^\\s<>\"]*[^\\s<>\"'.,;:!?)\\]])", masked, 0, 0);
 

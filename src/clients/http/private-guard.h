@@ -5,10 +5,6 @@
 
 #include "model/check.h"
 
-/* Replaces the query, the fragment and the login of each URL in the text by "***". That includes relative
- * URLs, as in a redirect or a command. In doubt, it hides too much. Accepts NULL. The caller frees. */
-char *private_mask(const char *text);
-
 /* The settings as YAML. Secrets are hidden, and so is all that a probe sends: users may have put a password
  * into a field that is no secret. The caller frees. */
 char *private_settings(const Check *check);

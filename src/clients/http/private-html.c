@@ -5,6 +5,7 @@
 #include "http/private-html.h"
 
 #include "base/text.h"
+#include "base/url-mask.h"
 #include "display/cells.h"
 #include "display/chart.h"
 #include "display/history-text.h"
@@ -54,7 +55,7 @@ static const char style[] =
 /* ---- small parts ---- */
 
 void private_text(Writer *out, const char *text) {
-        g_autofree char *masked = private_mask(text);
+        g_autofree char *masked = text_mask_urls(text);
 
         emit(out, "%s", masked);
 }

@@ -45,7 +45,7 @@ Writer private_begin(const Visit *visit, ServiceState state, const char *headlin
 void private_end_hero(Writer *out, const NodeInfo *node, usec_t at);
 GBytes *private_end(Writer *out);
 
-/* All text from the daemon goes through these two, which apply private_mask(). */
+/* All text from the daemon goes through these two, which apply text_mask_urls(). */
 void private_text(Writer *out, const char *text);
 void private_lines(Writer *out, const GPtrArray *lines); /* of Line; sections become cards */
 

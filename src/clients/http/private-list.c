@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "base/url-mask.h"
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
@@ -39,9 +40,9 @@ static char *fold(const char *text) {
         return g_utf8_casefold(valid, -1);
 }
 
-/* A name may be a URL. The search must not confirm a guess at its query. */
+/* A name may be a URL. The search must not confirm a guess at its key. */
 static bool has_in_name(const CheckInfo *check, const char *folded) {
-        g_autofree char *shown = private_mask(check->check.name), *name = fold(shown);
+        g_autofree char *shown = text_mask_urls(check->check.name), *name = fold(shown);
 
         return strstr(name, folded);
 }

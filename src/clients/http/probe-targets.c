@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "base/url-login.h"
+#include "base/url-mask.h"
 #include "config/host.h"
 #include "model/kinds.h"
 #include "model/peer.h"
@@ -32,7 +33,7 @@ struct ProbeTargets {
 
 /* blackbox_exporter assumes http:// and port 53. The daemon masks the user information of a URL. */
 static char *key_of(const char *target) {
-        g_autofree char *masked = check_target_masked(&(Check){ .target = (char *) target });
+        g_autofree char *masked = check_target_without_login(&(Check){ .target = (char *) target });
         char *key = g_strdup(g_str_has_prefix(masked, "http://") ? masked + strlen("http://") : masked);
         const char *host = url_split(key, LOGIN_STRICT).host;
         const size_t length = strlen(key);
@@ -179,27 +180,50 @@ static unsigned fit_of(const Check *check, const char *target, const char *modul
         return kind == NO_KIND || fit & (FIT_NAME | FIT_FAMILY | FIT_TAG) ? fit : 0;
 }
 
+/* The daemon masks the keys in a target, so only their digest tells such checks apart. */
+static bool has_masked_target(const CheckInfo *info, const char *masked, const char *target) {
+        g_autofree char *key = key_of(masked), *own_key = key_of(info->check.target ?: "");
+
+        return check_shows_keys_of(&info->check, info->key_digest, target) && g_str_equal(key, own_key);
+}
+
+static GPtrArray *find_by_key(const ProbeTargets *targets, const char *target) {
+        g_autofree char *key = key_of(target);
+
+        return g_hash_table_lookup(targets->by_key, key);
+}
+
+typedef struct Choice {
+        const CheckInfo *best;
+        unsigned fit;
+        bool is_tied;
+} Choice;
+
+static void consider(Choice *choice, const CheckInfo *candidate, unsigned fit) {
+        if (fit == 0 || fit < choice->fit)
+                return;
+        if (candidate == choice->best) /* by its name, and again by its masked target */
+                *choice = (Choice){ candidate, fit, choice->is_tied && fit == choice->fit };
+        else
+                *choice = (Choice){ candidate, fit, /* is_tied= */ fit == choice->fit };
+}
+
 int probe_targets_find(const ProbeTargets *targets, const char *target, const char *module,
                 const char *hostname, const CheckInfo **ret) {
-        g_autofree char *key = key_of(target);
-        const GPtrArray *candidates = g_hash_table_lookup(targets->by_key, key);
-        const CheckInfo *best = NULL;
-        unsigned best_fit = 0;
-        bool is_tied = false;
+        g_autofree char *masked = url_mask_keys(target);
+        const GPtrArray *same = find_by_key(targets, target);
+        const GPtrArray *alike = g_str_equal(masked, target) ? NULL : find_by_key(targets, masked);
+        Choice choice = {};
 
-        FOREACH (const CheckInfo, candidate, candidates) {
-                const unsigned fit = fit_of(&candidate->check, target, module, hostname);
-
-                if (fit == 0 || fit < best_fit)
-                        continue;
-                is_tied = fit == best_fit;
-                best = candidate;
-                best_fit = fit;
-        }
-        if (!best)
+        FOREACH (const CheckInfo, candidate, same)
+                consider(&choice, candidate, fit_of(&candidate->check, target, module, hostname));
+        FOREACH (const CheckInfo, candidate, alike)
+                if (has_masked_target(candidate, masked, target))
+                        consider(&choice, candidate, fit_of(&candidate->check, masked, module, hostname));
+        if (!choice.best)
                 return -ENOENT;
-        if (is_tied)
+        if (choice.is_tied)
                 return -ENOTUNIQ;
-        *ret = best;
+        *ret = choice.best;
         return 0;
 }

@@ -43,6 +43,7 @@ static UnendedOutage *describe(const Subject *subject, const CheckPast *past, in
                         .is_node = past->is_node,
                         .incident = incident->key,
                         .notified = incident->notified,
+                        .masked = incident->masked,
                         .down = seconds_down(past, last, time),
                         .until = (uint64_t) time.end,
                         .has_recovered = incident->time.end != TIME_OPEN,

@@ -40,8 +40,6 @@ def without_secrets(target: str, variables: dict[str, str]) -> str:
 def suspects(entry: Entry) -> Iterator[str]:
     if entry.get("send", NTP_REQUEST) != NTP_REQUEST:
         yield "the text in send"
-    if KEY_IN_QUERY.search(entry.get("target", "")):
-        yield "the key in the query of the URL"
 
 
 def uses_of_variables(kind: str, entry: Entry, variables: dict[str, str]) -> Iterator[str]:
@@ -64,8 +62,7 @@ def review(result: Result) -> None:
     for kind in SECRETS:
         for entry in result.lists[kind]:
             for suspect in suspects(entry):
-                is_sent = suspect.endswith("the URL")
-                note(result, entry, f"{suspect}, even with --secrets{', and each DOWN shows it' * is_sent}")
+                note(result, entry, f"{suspect}, even with --secrets")
             uses = dict.fromkeys(uses_of_variables(kind, entry, variables))
             all_uses |= uses
             if uses:

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "base/url-mask.h"
 #include "config/condition.h"
 #include "model/kinds.h"
 #include "model/to-phrase.h"
@@ -139,14 +140,41 @@ static void abstain_for(Observation *observation, const Reason *trouble) {
         observation_set_reason(observation, &reason);
 }
 
-static char *clean_part(const char *text) {
-        return text_is_set(text) ? detail_clean(text, strlen(text)) : NULL;
+/* A server may repeat the URL that it was asked for, or name another one with a key. */
+static char *without_keys(const Check *check, const char *text) {
+        g_auto(GStrv) keys = check_keys(check);
+        g_autofree char *without_echoes = text_mask_echoes(text, keys);
+
+        return text_mask_keys(without_echoes);
 }
 
-static void set_result(Observation *observation, ObservationResult result, const Reason *given) {
+static char *clean_part(const Check *check, const char *text) {
+        g_autofree char *masked = text_is_set(text) ? without_keys(check, text) : NULL;
+
+        return masked ? detail_clean(masked, strlen(masked)) : NULL;
+}
+
+/* What is kept of a failed probe, beside its reason. */
+static void mask_evidence(const Check *check, Observation *observation) {
+        g_auto(GStrv) keys = check_keys(check);
+        g_autofree char *excerpt = observation->excerpt ? without_keys(check, observation->excerpt) : NULL;
+
+        g_free(observation->excerpt);
+        observation->excerpt = excerpt ? text_clean(excerpt, EXCERPT_MAX_BYTES) : NULL;
+        for (char **header = observation->facts ? observation->facts->headers : NULL; header && *header;
+                        header++) {
+                g_autofree char *raw = *header;
+
+                *header = text_mask_echoes(raw, keys);
+        }
+}
+
+static void set_result(const Check *check, Observation *observation, ObservationResult result,
+                const Reason *given) {
         const bool is_text_of_kind = g_strcmp0(given->text, reason_kind_to_phrase(given->kind)) == 0;
-        g_autofree char *text = is_text_of_kind ? NULL : clean_part(given->text);
-        g_autofree char *addition = clean_part(given->addition), *quote = clean_part(given->quote);
+        g_autofree char *text = is_text_of_kind ? NULL : clean_part(check, given->text);
+        g_autofree char *addition = clean_part(check, given->addition),
+                        *quote = clean_part(check, given->quote);
         Reason reason = *given;
 
         reason.text = text;
@@ -182,22 +210,22 @@ static char *expiry_failure(const Probe *probe) {
 }
 
 /* An abstention says nothing about the target, so it stays. */
-static void invert(Observation *observation, CheckKind kind) {
-        g_autofree char *text =
-                        g_strdup_printf("%s, but the check expects a failure", check_kinds[kind].example.up);
+static void invert(const Check *check, Observation *observation) {
+        g_autofree char *text = g_strdup_printf(
+                        "%s, but the check expects a failure", check_kinds[check->type].example.up);
 
         observation->certificate_end = 0;
         if (observation->result == OBSERVATION_OK)
-                set_result(observation, OBSERVATION_FAILED,
+                set_result(check, observation, OBSERVATION_FAILED,
                                 &(Reason){ .kind = REASON_WRONG_ANSWER, .text = text });
         else if (observation->result == OBSERVATION_FAILED)
-                set_result(observation, OBSERVATION_OK, &(Reason){});
+                set_result(check, observation, OBSERVATION_OK, &(Reason){});
 }
 
 static void deliver(Probe *probe) {
         probe->uplink = uplink_control_free(probe->uplink);
         if (probe->check->invert)
-                invert(probe->observation, probe->check->type);
+                invert(probe->check, probe->observation);
         if (probe->observation->result == OBSERVATION_OK && !probe->is_trial) /* a good vote stays small */
                 probe->observation->reason = reason_free(probe->observation->reason);
         probe_move(probe, &probe->context->finished);
@@ -256,7 +284,9 @@ void probe_finish_with(Probe *probe, ObservationResult result, const Reason *rea
         doubt = result == OBSERVATION_FAILED ? probe_doubt(probe) : NULL;
         if (slow && observation->total - probe->own_delay <= limit)
                 doubt = &slow_resolver;
-        set_result(observation, result, &found);
+        set_result(probe->check, observation, result, &found);
+        if (result != OBSERVATION_OK)
+                mask_evidence(probe->check, observation);
         if (doubt)
                 abstain_for(observation, doubt);
         observation->keeps_pace =

@@ -26,7 +26,7 @@ Check *check_for_message(const Check *check) {
 
         for (size_t i = 0; i < G_N_ELEMENTS(shown); i++)
                 object_copy_field(object_field(&check_type, shown[i]), copy, check);
-        copy->target = text_clean(target, TARGET_MAX_BYTES); /* the mask may be longer than the login */
+        copy->target = text_clean(target, TARGET_MAX_BYTES);
         return copy;
 }
 

@@ -10,11 +10,14 @@ static void restore_openings(const Holds *holds, Incident *incident) {
         FOREACH (IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
                 NoticeItem down = { .event = NOTICE_DOWN, .transition = incident->transition };
+                _cleanup_(opening_freep) Opening *known = TAKE_PTR(sent->opening);
 
                 if (!alert)
                         continue;
                 opening_apply(alert, sent, &down, /* is_first= */ true);
                 (void) opening_free(down.opening);
+                if (known && sent->opening) /* from cluster/plan-history.c */
+                        opening_set_target(sent->opening, known->target);
         }
 }
 

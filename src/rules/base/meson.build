@@ -17,6 +17,7 @@ room_sources = files(
         'timestamp.c',
         'token-guess.c',
         'url-login.c',
+        'url-mask.c',
         'usec.c',
         'uuid.c',
         'western.c',

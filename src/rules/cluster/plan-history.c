@@ -83,17 +83,30 @@ static bool plan_withdrawal(Plan *plan, const HistoryEvent *event, History *hist
 
 /* ---- unended outages ---- */
 
+/* Releases up to 1.8.0 put the keys of a target into the labels, and the end must repeat these labels.
+ * NULL: the target has no keys. */
+static char *label_with_keys(const Check *check) {
+        g_auto(GStrv) keys = check ? check_keys(check) : NULL;
+        g_autofree char *target = keys && *keys ? check_target_without_login(check) : NULL;
+
+        return target ? text_clean(target, NAME_MAX_BYTES) : NULL;
+}
+
 static GPtrArray *find_notified(const Value *value, const UnendedOutage *outage) {
+        g_autofree char *label = label_with_keys(value_object(value, RECORD_CHECK, outage->check));
         GPtrArray *list = object_list_new(&incident_alert_type);
         size_t n;
         Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = alerts[i]->object;
+                const bool had_keys = label && !strv_has(outage->masked, alert->name);
+                const IncidentAlert sent = { .alert_id = alert->id,
+                        .knows = true,
+                        .opening = had_keys ? &(Opening){ .target = label } : NULL };
 
                 if (strv_has(outage->notified, alert->name))
-                        g_ptr_array_add(list, incident_alert_copy(&(IncidentAlert){
-                                                              .alert_id = alert->id, .knows = true }));
+                        g_ptr_array_add(list, incident_alert_copy(&sent));
         }
         return list;
 }

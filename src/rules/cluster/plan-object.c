@@ -363,8 +363,9 @@ bool plan_edit(Plan *plan) {
                 return false;
 
         object = object_copy(list->type, base);
-        /* Secrets that the edit omits follow the same rules as masked secrets. */
-        secret_mask(list->type, object);
+        /* Secrets that the edit omits follow the same rules as masked secrets. A key is only a guess, so
+         * it refuses no such edit. */
+        secret_mask_without_keys(list->type, object);
         r = codec_update_input(list->type, body, strlen(body), object, named, &diagnostic, &error);
         object_normalize(list->type, object);
         if (r < 0)

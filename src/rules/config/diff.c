@@ -101,7 +101,7 @@ static char *value_to_text(const ObjectType *type, const Field *field, const voi
         }
 
         if (type == &alert_type && field->offset == offsetof(Alert, command)) {
-                g_autofree char *masked = command_masked(((const Alert *) object)->command);
+                g_autofree char *masked = command_shown(((const Alert *) object)->command);
 
                 return quote(masked);
         }

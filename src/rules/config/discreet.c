@@ -5,14 +5,13 @@
 #include <string.h>
 
 #include "base/token-guess.h"
-#include "base/url-login.h"
+#include "base/url-mask.h"
 #include "model/alert.h"
 #include "model/check.h"
 #include "model/command-login.h"
 #include "model/proxy.h"
 
 #define HIDDEN "***"
-#define URL_ENDS " \t\r\n\"<>"
 
 /* Any other header may carry a key. */
 static bool is_harmless_header(const char *name) {
@@ -53,39 +52,8 @@ static void append_parts(GString *to, const char *text, const char *separators) 
         }
 }
 
-/* url: what follows "://" */
-static void append_url(GString *to, const char *url) {
-        const char *path = url + strcspn(url, "/?#"), *query = path + strcspn(path, "?#");
-        g_autofree char *segments = g_strndup(path, (size_t) (query - path));
-
-        g_string_append_len(to, url, path - url);
-        append_parts(to, segments, "/");
-        while (*query) {
-                const size_t n = strcspn(query + 1, "&#");
-
-                g_string_append_c(to, *query);
-                append_parameter(to, query + 1, n);
-                query += 1 + n;
-        }
-}
-
-static char *hide_in_urls(const char *text) {
-        g_autofree char *without_logins = url_mask_logins(text);
-        const char *rest = without_logins, *end = rest + strlen(rest), *authority;
-        GString *hidden = g_string_new(NULL);
-
-        while ((authority = url_find_authority(rest, end))) {
-                g_autofree char *url = g_strndup(authority, strcspn(authority, URL_ENDS));
-
-                g_string_append_len(hidden, rest, authority - rest);
-                append_url(hidden, url);
-                rest = authority + strlen(url);
-        }
-        return g_string_free(g_string_append(hidden, rest), /* free_segment= */ FALSE);
-}
-
 static char *hide_in_command(const char *command) {
-        g_autofree char *without_logins = command_masked(command), *discreet = hide_in_urls(without_logins);
+        g_autofree char *discreet = command_shown(command);
         GString *hidden = g_string_new(NULL);
 
         append_parts(hidden, discreet, " \t\"'=/");
@@ -93,7 +61,6 @@ static char *hide_in_command(const char *command) {
 }
 
 static char *hide_in_check(const Field *field, const Check *check, const char *text) {
-        g_autofree char *target = NULL;
         GString *parameter;
 
         switch (field->offset) {
@@ -107,10 +74,9 @@ static char *hide_in_check(const Field *field, const Check *check, const char *t
                 append_parameter(parameter, text, strlen(text));
                 return g_string_free(parameter, /* free_segment= */ FALSE);
         case offsetof(Check, target):
-                target = check_target_masked(check);
-                return check->type == CHECK_EXEC ? hide_in_command(text) : hide_in_urls(target);
+                return check->type == CHECK_EXEC ? hide_in_command(text) : check_target_masked(check);
         default:
-                return hide_in_urls(text);
+                return text_mask_urls(text);
         }
 }
 
@@ -125,5 +91,5 @@ char *discreet_text(const ObjectType *type, const Field *field, const void *obje
                 return hide_in_check(field, object, text);
         if (type == &alert_type && field->offset == offsetof(Alert, command))
                 return hide_in_command(text);
-        return hide_in_urls(text);
+        return text_mask_urls(text);
 }

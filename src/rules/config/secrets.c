@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/url-login.h"
+#include "base/url-mask.h"
 #include "config/settings.h"
 #include "model/check.h"
 #include "model/command-login.h"
@@ -22,7 +23,7 @@ static void set_text(char **where, char *text_consumed) {
         *where = text_consumed;
 }
 
-void secret_mask(const ObjectType *type, void *object) {
+void secret_mask_without_keys(const ObjectType *type, void *object) {
         assert(type);
         assert(object);
 
@@ -39,13 +40,44 @@ void secret_mask(const ObjectType *type, void *object) {
                         set_text(text, proxy_masked(*text));
                 else if (field->type == FIELD_LIST && !object_field_is_empty(field, object))
                         for (unsigned j = 0; j < (*FIELD_AT(GPtrArray *, field, object))->len; j++)
-                                secret_mask(field->object,
+                                secret_mask_without_keys(field->object,
                                                 g_ptr_array_index(*FIELD_AT(GPtrArray *, field, object), j));
         }
         if (type == &check_type && ((Check *) object)->target)
-                set_text(&((Check *) object)->target, check_target_masked(object));
+                set_text(&((Check *) object)->target, check_target_without_login(object));
         if (type == &alert_type && ((Alert *) object)->command)
                 set_text(&((Alert *) object)->command, command_masked(((Alert *) object)->command));
+}
+
+static void mask_keys(const ObjectType *type, void *object) {
+        if (type == &check_type && ((Check *) object)->target)
+                set_text(&((Check *) object)->target, check_target_masked(object));
+        if (type == &alert_type && ((Alert *) object)->command)
+                set_text(&((Alert *) object)->command, command_shown(((Alert *) object)->command));
+        if (type != &document_type)
+                return;
+        FOREACH (Check, check, ((Document *) object)->checks)
+                mask_keys(&check_type, check);
+        FOREACH (Alert, alert, ((Document *) object)->alerts)
+                mask_keys(&alert_type, alert);
+}
+
+void secret_mask(const ObjectType *type, void *object) {
+        secret_mask_without_keys(type, object);
+        mask_keys(type, object);
+}
+
+const Field *secret_masked_key(const ObjectType *type, const void *object) {
+        if (type == &alert_type && text_has_masked_key(((const Alert *) object)->command ?: ""))
+                return object_field(type, "command");
+        if (type != &check_type)
+                return NULL;
+
+        const Check *check = object;
+        const bool is_masked = check->type == CHECK_EXEC ? text_has_masked_key(check->target ?: "")
+                                                         : url_has_masked_key(check->target ?: "");
+
+        return is_masked ? object_field(type, "target") : NULL;
 }
 
 /* ---- targets ---- */
@@ -64,7 +96,7 @@ static bool user_information(const char *target, size_t *ret_begin, size_t *ret_
 
 /* Everything that decides which server receives the secrets of a check. */
 static char *destination_of(const Check *check) {
-        g_autofree char *target = check_target_masked(check);
+        g_autofree char *target = check_target_without_login(check);
         GString *s = g_string_new_len(target, url_split(target, LOGIN_STRICT).path - target);
 
         for (char **header = check->headers; header && *header; header++)
@@ -136,23 +168,25 @@ void secret_assume_kept(Check *check) {
                                         field->flags & FIELD_CREDENTIAL ? credential_mark("kept") : NULL);
 }
 
-/* Any argument may send a password elsewhere, so only an unchanged command keeps it. */
+/* Any argument may send a password or a key elsewhere, so only an unchanged command keeps them. */
 static int resolve_command(char **command, const char *base) {
-        g_autofree char *masked = command_masked(base ?: "");
+        g_autofree char *without_logins = NULL, *shown = NULL;
 
-        if (!*command || !strstr(*command, "://***@") || g_strcmp0(*command, base) == 0)
+        if (!*command || g_strcmp0(*command, base) == 0)
                 return 0;
-        if (strcmp(masked, *command) != 0)
+        if (!strstr(*command, "://***@") && !text_has_masked_key(*command))
+                return 0;
+        without_logins = command_masked(base ?: "");
+        shown = command_shown(base ?: "");
+        if (!g_str_equal(*command, without_logins) && !g_str_equal(*command, shown))
                 return -ENOKEY;
         set_text(command, g_strdup(base));
         return 0;
 }
 
-static int resolve_target(Check *check, const Check *base) {
+static int resolve_login(Check *check, const Check *base) {
         size_t begin, length, base_begin, base_length;
 
-        if (check->type == CHECK_EXEC)
-                return resolve_command(&check->target, base ? base->target : NULL);
         if (!user_information(check->target, &begin, &length) || length != strlen("***") ||
                         memcmp(check->target + begin, "***", length) != 0)
                 return 0;
@@ -162,6 +196,42 @@ static int resolve_target(Check *check, const Check *base) {
         set_text(&check->target, g_strdup_printf("%.*s%.*s%s", (int) begin, check->target, (int) base_length,
                                                  base->target + base_begin, check->target + begin + length));
         return 0;
+}
+
+static char *drop_login(const char *target) {
+        const UrlParts url = url_split(target, LOGIN_STRICT);
+
+        return g_strdup_printf("%.*s%s", (int) (url.authority - target), target, url.host);
+}
+
+/* A login may be added or removed, because the key then still goes to the same server. */
+static bool key_is_redirected(const Check *base, const Check *edited) {
+        g_autofree char *old_target = drop_login(base->target), *new_target = drop_login(edited->target);
+        Check before = *base, after = *edited;
+
+        before.target = old_target;
+        after.target = new_target;
+        return check_is_redirected(&before, &after);
+}
+
+static int resolve_keys(Check *check, const Check *base) {
+        char *target;
+
+        /* A stored target may itself contain "***". */
+        if (!url_has_masked_key(check->target ?: "") ||
+                        (base && g_strcmp0(check->target, base->target) == 0))
+                return 0;
+        if (!base || !base->target || key_is_redirected(base, check) ||
+                        url_restore_keys(check->target, base->target, &target) < 0)
+                return -ENOKEY;
+        set_text(&check->target, target);
+        return 0;
+}
+
+static int resolve_target(Check *check, const Check *base) {
+        if (check->type == CHECK_EXEC)
+                return resolve_command(&check->target, base ? base->target : NULL);
+        return resolve_login(check, base) < 0 ? -ENOKEY : resolve_keys(check, base);
 }
 
 /* ---- mail ---- */
@@ -315,6 +385,6 @@ const char *secret_nothing_kept(const Field *field) {
                        "secret again";
         if (field->flags & FIELD_SECRET)
                 return "there is no value to keep; enter the secret";
-        return "there is no user and password to keep for this scheme, host and port with these connection "
-               "settings, or for this command; enter them again";
+        return "there is no user and password to keep, or no key, for this scheme, host and port with these "
+               "connection settings, or for this command; enter them again in place of ***";
 }

@@ -2,8 +2,8 @@
 #pragma once
 
 /* Secrets are write-only. Readers get a placeholder, and writing the placeholder back keeps the value. The
- * placeholder is `{kept: true}` for secret fields, and `***` for the user and password in a URL. The name of
- * a credential is not secret. */
+ * placeholder is `{kept: true}` for secret fields, and `***` for the login and the keys in a URL. The name
+ * of a credential is not secret. */
 
 #include <stdbool.h>
 
@@ -14,6 +14,10 @@
 bool secret_is_mark(const char *value);
 /* Replaces every secret by its placeholder, recursively. */
 void secret_mask(const ObjectType *type, void *object);
+/* The same, but the keys in URLs stay: base/url-mask.h. */
+void secret_mask_without_keys(const ObjectType *type, void *object);
+/* The field in which "***" stands for a key, or NULL. */
+const Field *secret_masked_key(const ObjectType *type, const void *object);
 
 /* Replaces placeholders by the secrets from base, which may be NULL. Returns -ENOKEY and the field if base
  * has no value, or if the secret would be sent to a different destination. */

@@ -209,6 +209,9 @@ bool probers_decide(Core *core, Instant now); /* true: it submitted a change */
 bool level_decide(Core *core, Instant now);                          /* true: it submitted a change */
 ChangeAnswer *level_refusal(const Core *core, const Change *change); /* NULL: it may be submitted */
 
+/* masked-keys.c */
+ChangeAnswer *masked_keys_restore(const Core *core, Change *change); /* the refusal, or NULL */
+
 /* beats.c */
 Beats *beats_new(void);
 Beats *beats_free(Beats *beats);

@@ -56,6 +56,7 @@ static void past_incident_free(void *p) {
         g_strfreev(incident->later_causes);
         g_clear_pointer(&incident->reopenings, g_ptr_array_unref);
         g_strfreev(incident->notified);
+        g_strfreev(incident->masked);
         g_free(incident->acknowledged_by);
         g_free(incident->acknowledged_reason);
         g_free(incident->withdrawn_by);
@@ -172,6 +173,8 @@ static void read_response(Reader *reader, const HistoryEvent *event) {
                 return;
         if (event->kind == HISTORY_NOTIFIED) {
                 add_once(&incident->notified, event->name, G_MAXUINT);
+                if (event->masks_keys)
+                        add_once(&incident->masked, event->name, G_MAXUINT);
                 add_told_cause(incident, event->detail);
                 return;
         }

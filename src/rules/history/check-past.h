@@ -33,6 +33,7 @@ typedef struct PastIncident {
         char **later_causes;   /* the other ones, of its later outages and in its notifications */
         GPtrArray *reopenings; /* of PastReopening, oldest first; NULL: none */
         char **notified;
+        char **masked;         /* those of them with HistoryEvent.masks_keys */
         char *acknowledged_by; /* the latest acknowledgement */
         char *acknowledged_reason;
         char *withdrawn_by; /* NULL: it is not withdrawn */

@@ -268,6 +268,13 @@ static void add_about(Entries *entries, const Incident *incident, HistoryEvent e
         entries_add(entries, &event);
 }
 
+static bool masks_keys(const Value *value, const Incident *incident, const IncidentAlert *sent) {
+        const Check *check = value_object(value, RECORD_CHECK, incident->transition->check->id);
+        g_autofree char *whole = check && sent->opening ? check_target_without_login(check) : NULL;
+
+        return whole && !g_str_has_prefix(whole, sent->opening->target ?: ""); /* a label may be cut */
+}
+
 static void add_notified(
                 Entries *entries, const Value *value, const Incident *incident, const IncidentAlert *sent) {
         const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
@@ -276,7 +283,9 @@ static void add_notified(
 
         if (alert && sent->down_at >= since)
                 add_about(entries, incident,
-                                (HistoryEvent){ .kind = HISTORY_NOTIFIED, .name = alert->name });
+                                (HistoryEvent){ .kind = HISTORY_NOTIFIED,
+                                                .name = alert->name,
+                                                .masks_keys = masks_keys(value, incident, sent) });
 }
 
 static void add_acknowledged(Entries *entries, const Incident *incident) {

@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "base/url-login.h"
+#include "base/url-mask.h"
 #include "model/command-login.h"
 #include "model/credential.h"
 #include "model/info.h"
@@ -15,6 +16,7 @@
 #include "model/reason.h"
 
 #define STATUSES_DEFAULT "200-299"
+#define KEY_DIGEST_DIGITS 8
 
 DEFINE_STRTAB(check_state, CheckState, "unknown", "up", "down");
 DEFINE_STRTAB(starttls, Starttls, "none", "smtp", "imap", "pop3", "ldap", "postgres");
@@ -333,7 +335,7 @@ size_t probes_count(const char *probes) {
 }
 
 bool check_has_secret(const Check *check, bool or_credential) {
-        g_autofree char *masked = check_target_masked(check);
+        g_autofree char *masked = check_target_without_login(check);
 
         for (const Field *field = check_fields; field < check_fields + check_type.n_fields; field++)
                 if (field->flags & FIELD_SECRET && !object_field_is_empty(field, check) &&
@@ -367,7 +369,7 @@ bool check_probes_differently(const Check *a, const Check *b) {
         return false;
 }
 
-char *check_target_masked(const Check *check) {
+char *check_target_without_login(const Check *check) {
         const char *target = check->target ?: "";
         const UrlParts url = url_split(target, LOGIN_LIKELY);
 
@@ -376,4 +378,39 @@ char *check_target_masked(const Check *check) {
         if (!url.has_scheme || !url.login_end)
                 return g_strdup(target);
         return g_strdup_printf("%.*s***%s", (int) (url.authority - target), target, url.login_end);
+}
+
+char *check_target_masked(const Check *check) {
+        g_autofree char *target = check_target_without_login(check);
+        g_autofree char *masked = check->type == CHECK_EXEC ? text_mask_keys(target) : url_mask_keys(target);
+
+        /* The mask is longer than a short key, and readers refuse a target that exceeds the limit. */
+        return strlen(masked) > TARGET_MAX_BYTES ? text_clean(masked, TARGET_MAX_BYTES) : TAKE_PTR(masked);
+}
+
+char **check_keys(const Check *check) {
+        g_autofree char *target = check_target_without_login(check);
+
+        return check->type == CHECK_EXEC ? text_keys(target) : url_keys(target);
+}
+
+/* The ID makes equal keys differ. The few digits tell checks apart, and fit too many texts to single out a
+ * generated key. */
+char *check_key_digest(const Check *check) {
+        g_auto(GStrv) keys = check_keys(check);
+        g_autofree char *joined = NULL, *text = NULL, *hash = NULL;
+
+        if (!*keys)
+                return NULL;
+        joined = g_strjoinv("\n", keys);
+        text = g_strconcat(check->id ?: "", "\n", joined, NULL);
+        hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
+        return g_strndup(hash, KEY_DIGEST_DIGITS);
+}
+
+bool check_shows_keys_of(const Check *shown, const char *key_digest, const char *target) {
+        g_autofree char *digest = check_key_digest(
+                        &(Check){ .id = shown->id, .type = shown->type, .target = (char *) target });
+
+        return g_str_equal(digest ?: "", key_digest ?: "");
 }

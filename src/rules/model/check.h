@@ -145,8 +145,14 @@ bool check_can_quote_body(const Check *check);  /* validation would accept quote
 bool check_can_be_unstable(const Check *check); /* it is enabled, has probes, and the mark is not off */
 /* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */
 bool check_probes_differently(const Check *a, const Check *b);
-/* the target with any user information of a URL as "***"; caller frees */
-char *check_target_masked(const Check *check);
+
+/* Keys in the target: base/url-mask.h. The caller frees each result. */
+char *check_target_masked(const Check *check);        /* for display: "***" replaces logins and keys */
+char *check_target_without_login(const Check *check); /* "***" replaces only logins */
+char **check_keys(const Check *check);
+/* With this, a client that has a whole target can compare it with the masked one. NULL: it has no keys. */
+char *check_key_digest(const Check *check);
+bool check_shows_keys_of(const Check *shown, const char *key_digest, const char *target);
 
 /* The mark "unstable" on a check whose target fails some of its requests: verdict/recent.h. */
 typedef enum Instability {

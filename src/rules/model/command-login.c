@@ -5,6 +5,7 @@
 
 #include "base/secret.h"
 #include "base/url-login.h"
+#include "base/url-mask.h"
 #include "model/run.h"
 
 #define MASK "***"
@@ -82,6 +83,12 @@ char *command_masked(const char *command) {
                 g_string_append(s, MASK);
         }
         return g_string_free(g_string_append(s, command), /* free_segment= */ FALSE);
+}
+
+char *command_shown(const char *command) {
+        g_autofree char *without_logins = command_masked(command);
+
+        return text_mask_keys(without_logins);
 }
 
 /* ---- output ---- */
@@ -185,14 +192,14 @@ static char *apply_mask(const Output *output) {
         return g_string_free(s, /* free_segment= */ FALSE);
 }
 
-void command_mask_output(const char *command, char **text) {
+static void mask_logins_in_output(const char *command, char **text) {
         g_autofree bool *hidden = NULL;
         g_auto(GStrv) argv = NULL;
         const char *problem;
         Output output;
         char *masked;
 
-        if (!*text || !strstr(command, "://") || !strchr(command, '@'))
+        if (!strstr(command, "://") || !strchr(command, '@'))
                 return;
         (*text)[strnlen(*text, MASKED_MAX_BYTES)] = '\0';
         hidden = g_new0(bool, strlen(*text) + 1);
@@ -204,6 +211,21 @@ void command_mask_output(const char *command, char **text) {
                 hide_logins_of(&output, (Search){ .rest = *word, .word_end = *word + strlen(*word) });
 
         masked = apply_mask(&output);
+        (void) secret_free(*text);
+        *text = masked;
+}
+
+void command_mask_output(const char *command, char **text) {
+        g_auto(GStrv) keys = NULL;
+        char *masked;
+
+        if (!*text)
+                return;
+        mask_logins_in_output(command, text);
+        keys = text_keys(command);
+        if (!*keys)
+                return;
+        masked = text_mask_echoes(*text, keys);
         (void) secret_free(*text);
         *text = masked;
 }

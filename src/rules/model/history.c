@@ -6,6 +6,7 @@
 #include "model/history.h"
 
 #include "base/limits.h"
+#include "model/level.h"
 
 DEFINE_STRTAB(onset, Onset, "probe", "contact", "unknown");
 DEFINE_STRTAB(history_event_kind, HistoryEventKind, "check", "state", "period", "blind", "gap", "notified",
@@ -134,6 +135,7 @@ static const Field unended_outage_fields[] = {
                         .flags = FIELD_REQUIRED),
         FIELD(UnendedOutage, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(UnendedOutage, notified, FIELD_STRV, .max = ALERTS_MAX),
+        FIELD(UnendedOutage, masked, FIELD_STRV, .max = ALERTS_MAX, .since = LEVEL_2_0),
         FIELD(UnendedOutage, down, FIELD_UINT),
         FIELD(UnendedOutage, until, FIELD_UINT),
         FIELD(UnendedOutage, has_recovered, FIELD_BOOL),

@@ -66,7 +66,7 @@ typedef enum HistoryEventKind {
         HISTORY_BLIND,
         /* since, until: all checks were blind. It lies between the previous entry and this one. */
         HISTORY_GAP,
-        /* check, incident, name: a DOWN was created for the alert of that name.
+        /* check, incident, name, masks_keys: a DOWN was created for the alert of that name.
          * With unstable_since, it was an UNSTABLE about the present mark.
          * check, incident, detail: a DOWN or STILL DOWN gave this cause, which is not the first one. */
         HISTORY_NOTIFIED,
@@ -97,7 +97,10 @@ typedef struct HistoryEvent {
         bool disabled;
         bool is_node; /* the built-in check of a node */
         bool is_beat;
-        bool waits; /* for its first result; in entries without this, that time stays blind */
+        union {                  /* one member, so that LEVEL_MIN can read both */
+                bool waits;      /* for its first result; in entries without this, that time stays blind */
+                bool masks_keys; /* the alert's Opening has a masked key; earlier releases sent the key */
+        };
         /* On pages, the ID of its incident does not depend on the order of the services. Outages without
          * this keep the IDs that readers have seen. */
         bool keeps_ids;
@@ -226,6 +229,7 @@ typedef struct UnendedOutage {
         HistoryIncident *incident;
         char *detail;
         char **notified; /* names of alerts */
+        char **masked;   /* those of them with HistoryEvent.masks_keys */
         uint64_t down;   /* seconds */
         uint64_t until;  /* when the check was last known to be down */
         bool has_recovered;

@@ -19,13 +19,18 @@ static char *fit(const char *text, size_t max) {
         return text_clean(text, n);
 }
 
+void opening_set_target(Opening *opening, const char *target) {
+        g_free(opening->target);
+        opening->target = fit(target, NAME_MAX_BYTES);
+}
+
 Opening *opening_of(const Alert *alert, const NoticeItem *item) {
         const Setting *severity = alert_setting(alert, SETTING_SEVERITY);
         g_autofree char *target = check_target_masked(item->transition->check);
         Opening *opening = opening_new();
 
         opening->name = fit(item->transition->check->name, NAME_MAX_BYTES);
-        opening->target = fit(target, NAME_MAX_BYTES);
+        opening_set_target(opening, target);
         opening->is_expiring = item->event == NOTICE_EXPIRING || item->event == NOTICE_RENEWED ||
                                notice_event_is_about_stability(item->event);
         if (severity && severity->is_public)

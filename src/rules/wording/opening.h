@@ -11,6 +11,7 @@
 
 /* What the item would open an incident with. */
 Opening *opening_of(const Alert *alert, const NoticeItem *item);
+void opening_set_target(Opening *opening, const char *target);
 
 /* Completes an item that items_send() has made, and the entry of its alert.
  *

@@ -6,5 +6,6 @@ unit_tests += [
         ['base-strtab', files('test-strtab.c'), pure_dep],
         ['base-timestamp', files('test-timestamp.c'), pure_dep],
         ['base-token-guess', files('test-token-guess.c'), pure_dep],
+        ['base-url-mask', files('test-url-mask.c'), pure_dep],
         ['base-usec', files('test-usec.c'), pure_dep],
 ]

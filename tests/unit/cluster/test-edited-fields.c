@@ -74,22 +74,22 @@ static void test_secrets(void) {
 
         add(&p, "check",
                         "{'name':'web','type':'http','target':'https://ann:hunter@x/push/" TOKEN
-                        "?key=hunter&hunter',"
+                        "?key=hunter&page=2',"
                         "'headers':['X-Foo: hunter','Accept: "
                         "a/b'],'data':'hunter','proxy':'http://u:hunter@p:1'}");
         assert_said(&p, "check", "web", "{'target':'https://x/ok','headers':[],'data':'','proxy':''}",
-                        "target: \"https://***@x/push/***?key=***&***\" -> \"https://x/ok\"\n"
+                        "target: \"https://***@x/push/***?key=***&page=2\" -> \"https://x/ok\"\n"
                         "headers: [X-Foo: ***, Accept: a/b] -> (none)\n"
                         "data: \"***\" -> (none)\n"
                         "proxy: \"http://***@p:1\" -> (none)");
-        assert_said(&p, "check", "web", "{'description':'See https://wiki/a?s=hunter now'}",
-                        "description: (none) -> \"See https://wiki/a?s=*** now\"");
+        assert_said(&p, "check", "web", "{'description':'See https://wiki/a?key=hunter now'}",
+                        "description: (none) -> \"See https://wiki/a?key=*** now\"");
 
         add(&p, "alert",
                         "{'name':'run','type':'command','command':'/bin/n --key=" TOKEN
-                        " https://u:hunter@x/?k=hunter'}");
+                        " https://u:hunter@x/?key=hunter'}");
         assert_said(&p, "alert", "run", "{'command':'/bin/n -v'}",
-                        "command: \"/bin/n --key=*** https://***@x/?k=***\" -> \"/bin/n -v\"");
+                        "command: \"/bin/n --key=*** https://***@x/?key=***\" -> \"/bin/n -v\"");
 }
 
 static void test_long_text(void) {

@@ -189,9 +189,10 @@ static void test_merge_secrets(void) {
         /* a password does not go along to another host, port or scheme, nor to one that the mark hides */
         for (size_t i = 0; i < G_N_ELEMENTS(elsewhere); i++)
                 assert_merge("https://u:p@h", elsewhere[i], SAME, -ENOKEY,
-                                "checks[0].target: there is no user and password to keep for this scheme, "
-                                "host and port with these connection settings, or for this command; enter "
-                                "them again");
+                                "checks[0].target: there is no user and password to keep, or no key, for "
+                                "this "
+                                "scheme, host and port with these connection settings, or for this command; "
+                                "enter them again in place of ***");
         assert_merge("hush", "{kept: true}", "hush", "louder", 0, "");
         /* nor a mail's to another relay */
         assert_merge("smtp_password: hush", "smtp_password: {kept: true}, smtp_host: evil", SAME, -ENOKEY,

@@ -15,6 +15,7 @@
 #include "ctl/change.h"
 #include "ctl/confirm.h"
 #include "ctl/document.h"
+#include "ctl/exported-keys.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -68,6 +69,8 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
         uint64_t version;
 
         status = draft_fetch(context, &text, &version);
+        if (status == STATUS_DONE)
+                status = exported_keys_restore(context, &text);
         if (status == STATUS_DONE && is_portable)
                 status = make_portable(&text);
         if (status != STATUS_DONE)
