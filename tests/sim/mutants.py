@@ -623,8 +623,6 @@ MUTANTS = {
         "history/entries.c", "has_mark(event->old) || has_mark(event->new)", "has_mark(event->new)"),
     "a snapshot omits the marks": (
         "history/entries.c", "event_of_check(value, check, status);", "event_of_check(value, check, NULL);"),
-    "a new master does not repeat the marks": (
-        "history/recorder.c", "entries_add_marks(entries, value);", ""),
     "a node's own trouble counts as time unstable": (
         "history/past-marks.c", " && !check->uplink", ""),
     "a page shows a settling check as operational": (

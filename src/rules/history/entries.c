@@ -399,33 +399,6 @@ void entries_add_changes(Entries *entries, const Value *before, const Value *aft
         add_excuses(entries, before, after);
 }
 
-void entries_add_node_periods(Entries *entries, const Value *value) {
-        size_t n;
-        Record *const *periods = value_slice(value, RECORD_PERIOD, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                g_autoptr(GPtrArray) hosted = period_hosted_checks(value, periods[i]->object);
-
-                if (hosted->len > 0)
-                        add_period(entries, value, periods[i]->id, periods[i]->object);
-        }
-}
-
-void entries_add_marks(Entries *entries, const Value *value) {
-        size_t n;
-        Record *const *statuses = value_slice(value, RECORD_STATUS, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                HistoryEvent event;
-
-                if (!has_mark(statuses[i]->object))
-                        continue;
-                event = event_in(value, statuses[i]->id);
-                if (event.unstable_since > 0)
-                        entries_add(entries, &event);
-        }
-}
-
 /* ---- snapshots ---- */
 
 /* incident may be NULL. */

@@ -23,10 +23,6 @@ static inline void entries_end_entry(Entries *entries) {
         entries->room = 0;
 }
 void entries_add_changes(Entries *entries, const Value *before, const Value *after);
-/* Repeats the event of each check that has the mark "unstable". */
-void entries_add_marks(Entries *entries, const Value *value);
-/* Repeats the event of each period that covers checks through a node. */
-void entries_add_node_periods(Entries *entries, const Value *value);
 /* Returns the number of its first entry. Nothing may follow a snapshot. */
 uint64_t entries_add_snapshot(Entries *entries, const Value *value, bool monthly);
 

@@ -30,16 +30,15 @@ struct Recorder {
         usec_t worked_clock; /* the cluster's time at its last work */
         usec_t clocked_at;   /* the same instant */
         uint64_t worked_term;
-        Skipped skipped;     /* until then */
-        usec_t sure_at;      /* Watch.unsure_from ends at the latest */
-        bool is_due;         /* a proposal should not wait for the minute */
-        bool has_proposed;   /* and has not been able to commit again since */
-        uint64_t marks_term; /* in which it has repeated the marks "unstable" */
-        uint64_t term;       /* in which it has compared History.sum */
-        usec_t repair_at;    /* at the earliest */
-        bool blind_differs;  /* the records from the votes */
-        usec_t blind_at;     /* when these were last compared */
-        usec_t blind_due;    /* when a check becomes blind unless votes arrive */
+        Skipped skipped;    /* until then */
+        usec_t sure_at;     /* Watch.unsure_from ends at the latest */
+        bool is_due;        /* a proposal should not wait for the minute */
+        bool has_proposed;  /* and has not been able to commit again since */
+        uint64_t term;      /* in which it has compared History.sum */
+        usec_t repair_at;   /* at the earliest */
+        bool blind_differs; /* the records from the votes */
+        usec_t blind_at;    /* when these were last compared */
+        usec_t blind_due;   /* when a check becomes blind unless votes arrive */
         uint64_t blind_progress;
 };
 
@@ -417,16 +416,6 @@ static void add_gap(Entries *entries, const Watch *watch) {
                 entries_add(entries, &gap);
 }
 
-/* Stored events may lack the marks and the checks that a window covers through a node, although History.sum
- * is right. */
-static void repeat_marks(Recorder *recorder, const RecorderNow *now, Entries *entries, const Value *value) {
-        if (recorder->marks_term == consensus_term(now->consensus))
-                return;
-        recorder->marks_term = consensus_term(now->consensus);
-        entries_add_marks(entries, value);
-        entries_add_node_periods(entries, value);
-}
-
 static History *first_history(usec_t clock) {
         const History history = {
                 .first = HISTORY_FIRST_NUMBER,
@@ -453,7 +442,6 @@ static void describe(Recorder *recorder, const RecorderNow *now, const Value *ac
                 add_gap(&entries, &recorder->watch);
                 late_reports_add(&entries, accepted, next);
                 entries_add_changes(&entries, accepted, next);
-                repeat_marks(recorder, now, &entries, next);
                 move_notes(&entries, next, delta);
                 move_withdrawals(&entries, history);
         }

@@ -214,8 +214,7 @@ static void test_only_time_up_counts(void) {
         end();
 }
 
-/* The new master cannot know whether the previous one was older. */
-static void test_failover_repeats_the_mark(void) {
+static void test_failover_keeps_the_period(void) {
         const int64_t start = begin_unstable(3);
         const unsigned n_events = count_events_with_mark(1);
         Reading reading;
@@ -224,7 +223,7 @@ static void test_failover_repeats_the_mark(void) {
         cluster_play(MINUTE);
         reading = read_on(1);
         assert_one_period(&reading, start, TIME_OPEN);
-        g_assert_cmpuint(count_events_with_mark(1), ==, n_events + 1);
+        g_assert_cmpuint(count_events_with_mark(1), ==, n_events);
         end();
 }
 
@@ -289,7 +288,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/history-marks/waiting-does-not-count", test_waiting_does_not_count);
         g_test_add_func("/core/history-marks/repaired-without-a-master", test_repaired_without_a_master);
         g_test_add_func("/core/history-marks/only-time-up-counts", test_only_time_up_counts);
-        g_test_add_func("/core/history-marks/failover-repeats-the-mark", test_failover_repeats_the_mark);
+        g_test_add_func("/core/history-marks/failover-keeps-the-period", test_failover_keeps_the_period);
         g_test_add_func("/core/history-marks/edit-keeps-the-period", test_edit_keeps_the_period);
         g_test_add_data_func("/core/history-marks/disabled", "{'disabled':true}", test_end_by_user);
         g_test_add_data_func("/core/history-marks/turned-off", "{'unstable':'off'}", test_end_by_user);
