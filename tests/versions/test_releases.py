@@ -42,7 +42,7 @@ FORMER_VALUES = {
 EDITED_VALUES = {"stale": {"dns_record": "MX"}, "stale-cron": {"schedule": "*-01-01 05:00 UTC"}}
 # Only releases before 1.8.0 needed these members. A path begins with the method, or with the kind of record.
 NEEDLESS_MEMBERS = (r"\.wording$|^register.change.change.planned$|^alert.credentials.(corrects_presets|knows_proxy)$"
-                    r"|^join.probe.n_(peers|checks|alerts)$")
+                    r"|^join.probe.n_(peers|checks|alerts)$|^meta.beat_key$")
 
 
 def lines(path):

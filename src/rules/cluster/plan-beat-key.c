@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Plans changes to the key for beats. It is never removed, because servers and jobs have its pin.
- *
- * The key has a record of its own. LEVEL_MIN also keeps a copy in the meta record, and both must plan the
- * same bytes. */
+/* Plans changes to the key for beats. It is never removed, because servers and jobs have its pin. */
 
 #include <string.h>
 
@@ -12,13 +9,8 @@
 #include "wire/codec.h"
 
 void plan_set_beat_key(Plan *plan, const char *key) {
-        const char *present = value_beat_key(plan->value);
-        const BeatKey wanted = { .beat_key = (char *) (text_is_set(key) ? key : present) };
-
-        g_free(plan->meta->beat_key);
-        plan->meta->beat_key = g_strdup(wanted.beat_key);
-        if (g_strcmp0(wanted.beat_key, present) != 0)
-                delta_put_object(plan->delta, RECORD_BEAT_KEY, beat_key_copy(&wanted));
+        if (text_is_set(key) && g_strcmp0(key, value_beat_key(plan->value)) != 0)
+                delta_put_object(plan->delta, RECORD_BEAT_KEY, beat_key_copy(&(BeatKey){ (char *) key }));
 }
 
 bool plan_beat_key(Plan *plan) {

@@ -34,7 +34,6 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, private_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
         FIELD(ClusterMeta, beat_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
         FIELD(ClusterMeta, cockpit_url, FIELD_STRING, .max = COCKPIT_URL_MAX_BYTES),
-        FIELD(ClusterMeta, beat_key, FIELD_STRING, .max = BEAT_KEY_TEXT_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),

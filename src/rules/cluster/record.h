@@ -60,7 +60,6 @@ typedef struct ClusterMeta {
         char *private_url;
         char *beat_url;
         char *cockpit_url;
-        char *beat_key;       /* a copy for LEVEL_MIN: cluster/plan-beat-key.c */
         char *secret;         /* the cluster secret, from the first invitation or rotation on */
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */

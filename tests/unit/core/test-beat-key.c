@@ -29,7 +29,6 @@ static void test_first_key_stays(void) {
 
         assert_done(propose(CHANGE_REPLACE_BEAT_KEY, key_number(3)));
         g_assert_cmpstr(value_beat_key(cluster_value()), ==, key_number(3));
-        g_assert_cmpstr(value_meta(cluster_value())->beat_key, ==, key_number(3));
         cluster_end();
 }
 
