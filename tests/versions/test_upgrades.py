@@ -391,6 +391,7 @@ def test_an_older_node_is_refused():
         assert not node.status()["master"]
         advice = doctor(node)
         assert f"stop and upgrade all nodes, or go through {LAST}" in advice, advice
+        assert "new features wait" not in advice, advice
         master.quctl("check", "add", "beat", "job", "--every", "1d")
 
 

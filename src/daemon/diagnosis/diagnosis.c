@@ -242,25 +242,14 @@ static void report_lines(Diagnosis *diagnosis, const GPtrArray *clocks) {
         lines_report_elections(local, diagnosis->findings);
 }
 
-/* A stored configuration may have two such nodes. They may still share a connection, but cannot renew it. */
-static void report_outbound_only(Diagnosis *diagnosis) {
-        g_autoptr(GPtrArray) peers = value_in_order(diagnosis->local->value, RECORD_PEER);
-        const Peer *first = NULL;
-
-        FOREACH (const Peer, peer, peers) {
-                if (!peer_is_outbound_only(peer))
-                        continue;
-                if (first)
-                        finding_add(diagnosis->findings, "addresses", GRADE_FAIL,
-                                        finding_change(diagnosis->local, GIVE_ADDRESS_REMEDY),
-                                        "%s and %s are both outbound-only, so neither can connect to the "
-                                        "other",
-                                        peer_name(first), peer_name(peer));
-                first = first ?: peer;
-        }
-}
-
 /* ---- versions ---- */
+
+/* Such a node has a finding of its own, which names the way on. */
+static bool is_too_old(const LocalNode *local, const char *node_id) {
+        PeerView view;
+
+        return local_peer_view(local, node_id, &view) >= 0 && view.rejection == REJECTION_TOO_OLD;
+}
 
 /* Returns false if the node does not hold the cluster's level back. */
 static bool report_level(Diagnosis *diagnosis, const char *node_id) {
@@ -270,7 +259,7 @@ static bool report_level(Diagnosis *diagnosis, const char *node_id) {
         if (upgrade == UPGRADE_MISSING)
                 finding_add(diagnosis->findings, "version", GRADE_WARN, "upgrade quptime on that node",
                                 "new features wait for %s, which runs " LEVEL_MIN_VERSION, name);
-        else if (upgrade == UPGRADE_UNKNOWN)
+        else if (upgrade == UPGRADE_UNKNOWN && !is_too_old(diagnosis->local, node_id))
                 finding_add(diagnosis->findings, "version", GRADE_WARN,
                                 "upgrade and start that node, or remove it",
                                 "new features wait for %s, which is not connected and may not be upgraded",
@@ -350,7 +339,6 @@ static void conclude(Diagnosis *diagnosis) {
         if (local->core && clocks) {
                 report_connections(diagnosis, clocks);
                 report_lines(diagnosis, clocks);
-                report_outbound_only(diagnosis);
         }
         if (diagnosis->parts.archive)
                 diagnosis_check_history(
