@@ -8,15 +8,14 @@
 
 #include "base/names.h"
 #include "client/internal.h"
-
-#define DAEMON_VERSION_MIN "1.8.0" /* the release of LEVEL_MIN */
+#include "model/level.h"
 
 int version_accept(Client *client, const char *version, ClientError *reterr) {
-        client->has_accepted_version = !version || strverscmp(version, DAEMON_VERSION_MIN) >= 0;
+        client->has_accepted_version = !version || strverscmp(version, LEVEL_MIN_VERSION) >= 0;
         if (client->has_accepted_version)
                 return 0;
         return client_error_set(reterr, -EPROTONOSUPPORT,
-                        "The daemon has version %.32s, but this program needs " DAEMON_VERSION_MIN
+                        "The daemon has version %.32s, but this program needs " LEVEL_MIN_VERSION
                         " or later. Upgrade quptime on that node, and restart the daemon.",
                         version);
 }

@@ -244,7 +244,7 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
         }
 }
 
-/* The change is made, so a failure is no error.  */
+/* The change is made, so a failure is no error. */
 static GPtrArray *list_warnings(Context *context) {
         g_autofree char *json =
                         g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);

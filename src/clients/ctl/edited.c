@@ -48,7 +48,7 @@ void edited_show(Context *context) {
                         !method_has_flag(context->verb->method, METHOD_EDITS))
                 return;
 
-        /* The change is made, so a failure is no error.  */
+        /* The change is made, so a failure is no error. */
         json = g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);
         if (client_call(context->client, "ListEditedFields", json, &answer, &error) < 0)
                 return;

@@ -63,7 +63,7 @@ static void on_edited_fields(void *userdata, const ClientError *error, const Ans
         request_free(request);
 }
 
-/* The change is made, so a failure is no error.  */
+/* The change is made, so a failure is no error. */
 static void on_warnings(void *userdata, const ClientError *error, const Answer *answer) {
         Request *request = userdata;
         const size_t n = answer ? list_length(answer->warnings) : 0;

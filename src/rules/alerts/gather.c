@@ -316,11 +316,6 @@ static size_t encoded_size(const NoticeItem *item) {
         return strlen(text);
 }
 
-/* Consumes the notification. */
-static void put_notice(const Holds *holds, const Alert *alert, Notice *notice, Delta *delta) {
-        notices_put_new(holds->value, delta, alert, notice);
-}
-
 /* The other events wait for the alert's next message. due: sorted. */
 static size_t n_to_take(const Alert *alert, const GArray *due) {
         const Due *list = &g_array_index(due, Due, 0);
@@ -376,10 +371,10 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                 backlog_make_room(backlog, item);
                 g_ptr_array_add(notice->items, item);
                 if (alert_is_per_incident(alert))
-                        put_notice(holds, alert, TAKE_PTR(notice), delta);
+                        notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
         }
         if (notice && notice->items->len > 0)
-                put_notice(holds, alert, TAKE_PTR(notice), delta);
+                notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
         notices_limit_failed(holds->value, delta, alert->id, /* added_id= */ NULL);
         (void) g_array_remove_range(due, 0, (unsigned) n);
         return is_single ? 2 * n : n;

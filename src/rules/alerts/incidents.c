@@ -331,8 +331,6 @@ static usec_t date_silence(
         Transition dated = *down;
         usec_t added;
 
-        if (down->lead == 0) /* the outage is not dated back at all */
-                return 0;
         dated.lead = usec_add(down->lead, silence_lead(value, check, down));
         limit_lead(&dated, old);
         added = usec_sub(dated.lead, down->lead);

@@ -65,7 +65,7 @@ void replaced_update(Holds *holds, const Transition *by, Delta *delta) {
         for (size_t i = 0; i < n; i++) {
                 const Replacement *replacement = records[i]->object;
                 const Incident *open = open_incident_of(holds->value, replacement);
-                /* A stored replacement may still be open although its node has joined. */
+                /* A user may have given its name to a node that had joined under another one. */
                 const Peer *successor = open ? find_successor(holds->value, replacement) : NULL;
 
                 if (open && (successor || !holds_wait_until(holds, replacement->open_until)))

@@ -246,11 +246,9 @@ bool plan_add(Plan *plan) {
         if (n >= list->max)
                 (void) plan_refuse(plan, CHANGE_REFUSED, "The cluster already has the maximum of %zu %ss.",
                                 n, list->type->name);
-        else if ((plan_take_own(plan, list->type, object, /* base= */ NULL,
-                                 /* reloads_preset= */ false)) &&
+        else if (plan_take_own(plan, list->type, object, /* base= */ NULL, /* reloads_preset= */ false) &&
                         keep_secrets(plan, list, object, /* base= */ NULL) &&
-                        (plan_bind(plan, list->type, object, /* base= */ NULL,
-                                        /* reloads_preset= */ false)) &&
+                        plan_bind(plan, list->type, object, /* base= */ NULL, /* reloads_preset= */ false) &&
                         is_acceptable(plan, list, object, NULL)) {
                 *document_list_order(list, object) = plan->meta->next_order++;
                 *document_list_revision(list, object) = plan->meta->version;

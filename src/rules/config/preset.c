@@ -322,11 +322,12 @@ static bool read_root(Reader *reader, const Tree *root) {
                read_results(reader, tree_get(root, "results"));
 }
 
-static int parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
+int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
         _cleanup_(preset_freep) Preset *preset = preset_new();
         _cleanup_(tree_freep) Tree *tree = NULL;
         Reader reader = { .preset = preset };
 
+        text = former_preset_current(text);
         preset->fields = object_list_new(&preset_field_type);
         if (!alert_type_is_preset(name) || !is_name(name, LOWER "0123456789-_"))
                 (void) refuse(&reader, NULL, NULL,
@@ -352,10 +353,6 @@ static int parse(const char *name, const char *text, Preset **ret, Tree **ret_tr
         if (ret_tree)
                 *ret_tree = TAKE_PTR(tree);
         return 0;
-}
-
-int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
-        return parse(name, former_preset_current(text), ret, ret_tree, reterr);
 }
 
 const char *preset_built_in(const char *name) {

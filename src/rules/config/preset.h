@@ -18,7 +18,7 @@ const char *preset_built_in(const char *name); /* its text, or NULL */
 /* Adds the built-in presets whose names are missing, and sorts the list. The list frees its elements. */
 void presets_complete(GPtrArray *presets);
 
-/* Reads the corrected text; Preset.text is the text to store. -EINVAL: invalid. ret_tree and reterr may be
+/* A former text of a built-in preset is read as today's. -EINVAL: invalid. ret_tree and reterr may be
  * NULL. */
 int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr);
 /* The preset that is stored with the alert, or else the built-in one. */

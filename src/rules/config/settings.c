@@ -164,9 +164,8 @@ int alert_bind(Alert *alert, const Alert *before, const GPtrArray *presets, Diag
         alert_split_sender(alert);
         if (alert_kind(alert) != ALERT_PRESET)
                 return 0;
-        if (before && g_strcmp0(before->type_name, alert->type_name) == 0) {
+        if (before && g_strcmp0(before->type_name, alert->type_name) == 0)
                 stored = before->preset;
-        }
         /* as most alerts of a configuration */
         if (stored && alert_same_settings(alert, before) && (!alert->tags || before->tags)) {
                 for (size_t i = 0; i < G_N_ELEMENTS(bound); i++)
