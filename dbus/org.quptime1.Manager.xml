@@ -585,6 +585,7 @@
       - findings (b): the beat is from a server; with fail, the message lists findings, the newest first, joined by "; ", and a new one causes STILL DOWN
       - all_findings (s): replaces the message with a list of up to 4096 bytes, of which 30 findings are kept; needs findings and fail
       - http (b): the beat came over HTTP, so the next one needs a node that takes such beats
+      - known_nodes (t): with http, how many nodes the sender would try; with 1, the next beat needs this node
       - run (s): an ID of at most 64 bytes; the success of another run does not end the latest one
       - at (s), duration (s): the time and length of a past run, from a backup; it replaces no later beat
     -->

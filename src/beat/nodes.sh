@@ -213,7 +213,7 @@ add_to_route() { # URLS
         done
 }
 
-# Sets beat_route to the URLs in the order in which to try them, and n_untried to their number.
+# Sets beat_route to the URLs in the order in which to try them, and n_untried and n_known to their number.
 # With a pin, the node that answered last comes first, so a dead node delays only one beat.
 # A list that came in plain HTTP may be forged, so it must not displace the file.
 plan_route() {
@@ -224,4 +224,5 @@ plan_route() {
                 add_to_route "http://$address/$beat_path"
         done
         add_to_route "$beat_urls"
+        n_known=$n_untried
 }

@@ -53,7 +53,7 @@ call_curl() { # URL [CURL_OPTION...]
         fi
         share_time "$n_untried"
         set -- curl -q -gsS --max-time "$seconds" -o /dev/null -D - \
-                -w '\nIP address %{remote_ip}\nHTTP status %{http_code}\n' -K - "$@"
+                -w '\nIP address %{remote_ip}\nHTTP status %{http_code}\n' -K - "$@" -H "Known-Nodes: $n_known"
         # curl may wait for a name server beyond its own limit.
         [ "$beat_timeout" != clean ] || set -- timeout --foreground -s KILL "${seconds%.*}.9" "$@"
         echo "url = \"$beat_url\"" | LC_NUMERIC=C "$@" 2>&1 | tail -c 8192

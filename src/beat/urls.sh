@@ -45,6 +45,8 @@ parse_urls() { # TEXT
         beat_url_text=$1 beat_lines=$1 beat_urls='' beat_pins='' beat_path=''
         while take_line; do
                 add_pins "$beat_text"
+                # In the curl line of quctl, https:// leads to the nodes, and not to a proxy.
+                ! contains "$beat_text" --pinnedpubkey || beat_text=$(printf %s "$beat_text" | sed 's,https://,http://,g')
                 [ "$beat_text" != "${beat_text#\#}" ] || add_urls "$beat_text"
         done
         # If the line breaks were lost, the URLs follow the pin in its comment.

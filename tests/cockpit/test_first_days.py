@@ -58,18 +58,18 @@ def add_a_nightly_job(node, page, root):
     page.choose_kind("beat")
     assert page.value("zone") == BERLIN
     send(page, "Add", name="Nightly backup", schedule="03:00")
-    page.sees("This way is unencrypted", "dialog")
     page.sees(f"on a host with the time zone {BERLIN}", "dialog")
     due = wait_for("the next run", lambda: printed(node, "why", "Nightly backup")["next_beat"])
     assert datetime.datetime.fromisoformat(due).astimezone(zoneinfo.ZoneInfo(BERLIN)).strftime("%H:%M") == "03:00"
 
     url, line = copyable_texts(page)
-    assert url.startswith(f"{root}/beat/") and line.startswith("0 3 * * * PROGRAM; curl ") and url in line, line
+    assert url.startswith(f"{root}/beat/") and line.startswith("0 3 * * * PROGRAM; "), line
+    assert url.replace("http:", "https:") in line and "--pinnedpubkey" in line, line
     for program, state in ("false", "down"), ("true", "up"):
         subprocess.run(["sh", "-c", line.removeprefix("0 3 * * * ").replace("PROGRAM", program)], check=True)
         wait_for(state, lambda state=state: node.check_state("Nightly backup")["state"] == state)
 
-    page.activate("Encrypted, with the job's output")
+    page.activate("With the output of a failed job")
     _, _, install, save, run = copyable_texts(page)
     assert install.startswith("docker cp quptime:") and "An older one does not encrypt" in save
     assert re.search(r"--url-file /etc/nightly-backup-\w{6}\.url ", run), run

@@ -273,13 +273,13 @@ def test_the_url_of_a_beat_is_shown_only_on_request():
     page.fill(type="beat")
     page.fill(name="backup", every="1d")
     page.click("Add")
-    for fold in "Encrypted, with the job's output", "If the line has cd, && or |", "If a systemd timer starts the job":
+    for fold in "With the output of a failed job", "If the line has cd, && or |", "If a systemd timer starts the job":
         page.click(fold)
     page.sees("install the package quptime-beat")
     page.sees("0 2 * * * quptime-beat run --url-file /etc/backup.url -- PROGRAM")
     page.sees("0 2 * * * quptime-beat run --url-file /etc/backup.url --shell 'LINE'")
     page.sees("OnFailure=quptime-beat-failure@backup.service")
-    page.sees("0 2 * * * PROGRAM; curl ")
+    page.sees("0 2 * * * PROGRAM; (s=$?; ")
     pin, url = world.hosts.nodes[1].sh(page.text("details pre") + "\ncat /etc/backup.url").splitlines()
     page.submit("Done")
     page.received.clear()
@@ -295,7 +295,7 @@ def test_the_url_of_a_beat_is_shown_only_on_request():
     assert "Show URLs" not in page.text("main")
     visit("checks/backup", "admin1").turn_on_administrative_access()
     page.click("Show URLs")
-    page.click("Encrypted, with the job's output")
+    page.click("With the output of a failed job")
     page.sees(f"{pin}\n{url}", "dialog")
     page.submit("Done")
 

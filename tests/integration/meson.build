@@ -33,6 +33,7 @@ foreach t : [
         'url_keys',
         'beat',
         'beat_tls',
+        'crontab',
         'brokers',
         'channels',
         'alertmanager',

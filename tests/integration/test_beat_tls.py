@@ -129,7 +129,7 @@ def test_the_port():
                 client.sendall(bytes([byte]))
             assert b"Beat-Nodes: 127.0.0.1:8443\r\n" in read_to_end(client), "the port that a container publishes"
 
-        assert "quctl check urls job\n" in node.quctl("cluster", "rotate-beat-key").stdout
+        assert re.search(r"(?s)curl line .*quctl check urls job\n", node.quctl("cluster", "rotate-beat-key").stdout)
         new_pin = pin_of(node)
         assert curl(pin).returncode == 90 and curl(new_pin).stdout.endswith("\nOK")
 

@@ -133,8 +133,9 @@ def test_command_on_a_terminal():
         command = re.search(r"^  (\(.* curl .*)$", printed, re.M)
         assert "already has a URL file" in printed
         assert printed.index("/etc/job.url -- PROGRAM") < printed.index("--shell 'LINE'") < command.start()
+        assert command[1] in node.quctl("--json=short", "check", "urls", "job").stdout.replace('\\"', '"')
         node.stop()
-        line = command[1].replace("http://127.0.0.1:9902", root).replace("sleep 10", "sleep 1")
+        line = command[1].replace("//127.0.0.1:9902", root.removeprefix("http:")).replace("sleep 10", "sleep 1")
         job = subprocess.Popen(f"export no_proxy='*'; (exit 3); {line}", shell=True, stderr=subprocess.PIPE)
         assert job.stderr.readline().startswith(b"curl: ")
         node.start()
@@ -152,7 +153,7 @@ def test_jobs_and_servers_try_each_node():
         node.quctl("node", "edit", other.name, "--advertise", f"localhost:{other.port}")
 
         def run(commands):
-            commands = commands.replace("http://localhost:9902", root).replace("127.0.0.1:9902", "127.0.0.1:9")
+            commands = commands.replace("//localhost:9902", root.removeprefix("http:")).replace(":9902/", ":9/")
             env = {"PATH": os.environ["PATH"], "XDG_STATE_HOME": cluster.base}
             return subprocess.run(["sh", "-c", commands], env=env, capture_output=True, text=True)
 
@@ -180,6 +181,7 @@ def test_jobs_and_servers_try_each_node():
 
         released = os.path.join(os.path.dirname(__file__), "../versions/format6/quptime-beat")
         assert run(f"sh {released} host --url-file {place}/host.url --state-dir {place}/released").returncode == 0
+        run(f"echo '{job['url_file']}' >{place}.url")
         assert run(f"sh {released} run --url-file {place}.url -- sh -c 'echo locked; exit 4'").returncode == 4
         wait_for("the released script's report", lambda: "exit status 4: locked" in shown("job")["detail"])
     return None
@@ -238,8 +240,8 @@ def test_beats():
         node, name = cluster.nodes[0], "db/dump 1"
         printed = node.quctl("check", "add", "beat", name, "--every", "1d", "--new-token").stdout
         check_id = re.search(r"id=(\S+)", printed)[1]
-        command, token = re.search(rf"^  (curl .* http://127.0.0.1:9902/beat/{check_id}/(\w{{32}}))$", printed,
-                                   re.M).groups()
+        token = re.search(rf"\n  http://127.0.0.1:9902/beat/{check_id}/(\w{{32}})\n$", printed)[1]
+        command = re.search(r"^  (\(.* curl .*)$", printed, re.M)[1]
         url = f"{root}/beat/db%2Fdump%201/{token}"
 
         def shown():
@@ -256,8 +258,8 @@ def test_beats():
         with concurrent.futures.ThreadPoolExecutor(100) as pool:
             guesses = [pool.submit(get, f"{url}{i}") for i in range(100)]
             next(concurrent.futures.as_completed(guesses))
-            subprocess.run(command.replace("http://127.0.0.1:9902", "--noproxy '*' --retry 0 " + root), shell=True,
-                           check=True)
+            subprocess.run(command.replace("//127.0.0.1:9902", root.removeprefix("http:")).replace("seq 30", "seq 1"),
+                           shell=True, check=True, env={"PATH": os.environ["PATH"]})
             statuses = [guess.result()[0] for guess in guesses]
         assert set(statuses) == {404, 429} and statuses.count(404) <= 20, statuses
         assert shown()["last_beat"]

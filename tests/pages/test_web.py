@@ -51,7 +51,7 @@ def follow_the_pages(hosts, page):
     add.prints = ""  # the page shows the URLs of three nodes without a proxy
     hosts.run([enable, add], on="alpha")
     printed = hosts.alpha.quctl("check", "edit", "db-backup", "--new-token").stdout
-    return re.search(rf"curl .* https://{SITE}/beat/\S+", printed)[0]
+    return re.search(rf"\(s=.* 'https://{SITE}/beat/.*", printed)[0]
 
 
 def assert_browsers_are_served(hosts):

@@ -14,7 +14,8 @@ PROMISED = (
     r"([a-z_]+(?:,[a-z_]+)+)$",  # CSV
     r"(\w+),\S+$",
     r"(\w+ \w+ )(?:.*(id=)[0-9a-f-]{36})?.*(— cluster version) \d+$",
-    r"(added note|  quctl join|  curl|last beat) ",
+    r"(added note|  quctl join|last beat) ",
+    r"  (?:.*; do )?(curl) ",
     r"(\w+(?: \w+)?)  ",  # a key and its value
     r"( *(?:- )?\w+:)(?: |$)",  # YAML
     r"(sha256:)[0-9a-f]{64}$",

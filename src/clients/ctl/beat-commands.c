@@ -6,46 +6,46 @@
 
 #include "base/text.h"
 #include "display/text.h"
+#include "model/beat.h"
 
-#define CURL "curl -fsS -m 15"
 /* The retries last 5 minutes, to outlast a reboot. */
 #define RETRIES "30"
 #define RETRY_DELAY_SEC "10"
-#define CURL_WITH_RETRIES CURL " --retry " RETRIES " --retry-delay " RETRY_DELAY_SEC
-/* cron takes commands of up to 1,000 bytes. A cluster of 9 nodes has no quorum if these are all dead. */
-#define CRON_URLS_MAX 5
+#define LINE_URLS_MAX 3U /* cron takes commands of up to 1,000 bytes, including the job */
 #define FILE_NAME_MAX_BYTES 64
 #define FILE_NAME_WORDS_MAX_BYTES 40
 #define FILE_NAME_HASH_DIGITS 6
 #define SERVER_DIR "/etc/quptime-beat"
 
-/* cron takes % for a line break. Both cron and the shell remove the backslash. */
-static char *finish_for_cron(GString *command_consumed) {
-        (void) g_string_replace(command_consumed, "%", "\\%", /* limit= */ 0);
-        return g_string_free(command_consumed, /* free_segment= */ FALSE);
-}
+/* With a pin, the same port takes TLS. */
+static void append_url(GString *command, const char *url, const char *pin) {
+        g_autofree char *used = pin ? g_strconcat("https", url + strlen("http"), NULL) : g_strdup(url);
+        g_autofree char *shown = text_escape(used), *word = g_shell_quote(shown);
 
-char *beat_command_for_scripts(const char *url) {
-        g_autofree char *shown = text_escape(url);
-        GString *command = g_string_new(CURL_WITH_RETRIES " --retry-connrefused -o /dev/null ");
-
-        return finish_for_cron(g_string_append(command, shown));
+        g_string_append_printf(command, " %s", word);
 }
 
 /* curl's own retries would stay with a dead node. Before 7.71, it cannot retry "no route to host" at all. */
-char *beat_command_for_people(char *const *urls) {
+char *beat_command_with_curl(char *const *urls, const char *pin) {
+        const unsigned n_urls = MIN(g_strv_length((char **) urls), LINE_URLS_MAX);
         GString *command = g_string_new("(s=$?; for try in $(seq " RETRIES "); do for url in");
 
-        for (size_t i = 0; urls[i] && i < CRON_URLS_MAX; i++) {
-                g_autofree char *shown = text_escape(urls[i]), *word = g_shell_quote(shown);
+        for (unsigned i = 0; i < n_urls; i++)
+                append_url(command, urls[i], pin);
+        /* cron takes % for a line break. The shell removes the backslash too, but only outside of quotes. */
+        (void) g_string_replace(command, "%", "'\\%'", /* limit= */ 0);
 
-                g_string_append_printf(command, " %s", word);
+        g_string_append(command, "; do curl -fsS -m 15");
+        if (pin) { /* it replaces the certificate authority */
+                g_autofree char *shown = text_escape(pin), *word = g_shell_quote(shown);
+
+                g_string_append_printf(command, " -k --pinnedpubkey %s", word);
         }
-        /* The shell removes the backslash before % only outside of quotes. */
-        (void) g_string_replace(command, "%", "'%'", /* limit= */ 0);
-        g_string_append(command, "; do " CURL " -o /dev/null \"$url/$s\" && exit; done; "
+        if (n_urls > 1)
+                g_string_append_printf(command, " -H " BEAT_HEADER_KNOWN_NODES ":%u", n_urls);
+        g_string_append(command, " -o /dev/null \"$url/$s\" && exit; done; "
                                  "sleep " RETRY_DELAY_SEC "; done; exit 1)");
-        return finish_for_cron(command);
+        return g_string_free(command, /* free_segment= */ FALSE);
 }
 
 /* The pin is a comment, which an older script skips. As a fragment, it would swallow an appended "/$?". */

@@ -4,10 +4,8 @@
 /* The shell commands that send beats from another host. urls: those of one check, at least one, in the order
  * in which to try them. The caller frees each result. */
 
-/* For a script, which may append to the token. */
-char *beat_command_for_scripts(const char *url);
-/* One line for a crontab or a shell. It reports the exit status of the command before it. */
-char *beat_command_for_people(char *const *urls);
+/* One line for a crontab or a shell. It reports the exit status of the command before it. pin: as below. */
+char *beat_command_with_curl(char *const *urls, const char *pin);
 /* The URL file of quptime-beat(1). pin: of the key for beats, or NULL. */
 char *beat_url_file(char *const *urls, const char *pin);
 /* The NAME in a job's "/etc/NAME.url" and "quptime-beat-success@NAME.service". If the check's name would

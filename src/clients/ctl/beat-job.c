@@ -78,20 +78,12 @@ static char *times_of_period(usec_t every) {
         return NULL;
 }
 
-/* With several nodes, only the longer command still reports while the first node is dead. */
-static char *command_with_curl(char *const *urls) {
-        const bool has_one_node = !urls[1];
-        g_autofree char *curl =
-                        has_one_node ? beat_command_for_scripts(urls[0]) : beat_command_for_people(urls);
-
-        return g_strconcat("PROGRAM; ", curl, has_one_node ? "/$?" : "", NULL);
-}
-
 JobLines *job_lines_of(const Check *check, char *const *urls, const char *pin) {
         g_autofree char *job = beat_name_for_job(check->name, check->id);
+        g_autofree char *curl = beat_command_with_curl(urls, pin);
         JobLines *lines = job_lines_new();
 
-        lines->curl_command = command_with_curl(urls);
+        lines->curl_command = g_strconcat("PROGRAM; ", curl, NULL);
         lines->path = g_strdup_printf("/etc/%s.url", job);
         lines->save_command = beat_command_to_save(lines->path, urls, pin);
         lines->script_test = g_strdup(beat_script_test(pin));

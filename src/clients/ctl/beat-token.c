@@ -147,28 +147,6 @@ static const char *when_served(const Context *context) {
                "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\".";
 }
 
-/* For the curl command in a pipe and in JSON, which uses no pin. */
-static char *advice_for_curl(const Context *context, Obstacle obstacle) {
-        switch (obstacle) {
-        case OBSTACLE_NOT_SERVED:
-                if (is_in_container())
-                        return g_strdup_printf(
-                                        "\nThe node accepts it %s To have another address\nprinted, run "
-                                        "\"quctl cluster edit --beat-url https://HOST/beat/\".\n",
-                                        when_served(context));
-                return g_strdup_printf("\nThe node accepts it %s For TLS, see quptime-web(7).\n",
-                                when_served(context));
-        case OBSTACLE_LOOPBACK_SOCKET:
-                return g_strdup(ADVICE_FOR_PROXY);
-        case OBSTACLE_NO_ADDRESS:
-                return g_strdup("\nThis address works only on the node itself. On another host, replace it "
-                                "with the node's name.\nTo have that printed, run \"quctl cluster edit "
-                                "--beat-url http://HOST:" G_STRINGIFY(PUBLIC_PORT) "/beat/\".\n");
-        default:
-                return g_strdup("");
-        }
-}
-
 static bool is_loopback(const char *host_or_address) {
         return g_str_has_prefix(host_or_address, "[::1]") || g_str_has_prefix(host_or_address, "127.") ||
                g_str_equal(host_or_address, "localhost") || g_str_has_prefix(host_or_address, "localhost:");
@@ -296,6 +274,27 @@ static char **urls_of_check(
         return find_urls(context, tail->str, ret_obstacle);
 }
 
+/* What other hosts lack; may be empty. beat_url is advised only for a proxy, because it takes away the
+ * pin. */
+static char *advice_for(const Context *context, char *const *urls, Obstacle obstacle) {
+        const bool is_local = obstacle != OBSTACLE_NONE && is_loopback(urls[0] + strlen("http://"));
+        GString *advice = g_string_new(NULL);
+
+        if (obstacle == OBSTACLE_NOT_SERVED)
+                g_string_append_printf(advice, "\nThis node accepts beats %s\n", when_served(context));
+        if (obstacle == OBSTACLE_LOOPBACK_SOCKET)
+                g_string_append(advice, ADVICE_FOR_PROXY);
+        else if (is_local && urls[1] && !is_loopback(urls[1] + strlen("http://")))
+                g_string_append(advice, "\nThe first address works only on the node itself. On another "
+                                        "host, omit it.\n");
+        else if (is_local)
+                g_string_append(advice,
+                                "\nThis address works only on the node itself. For other hosts, run\n"
+                                "\"quctl node edit NODE --advertise HOST:9901\", and then \"quctl check "
+                                "urls\".\n");
+        return g_string_free(advice, /* free_segment= */ FALSE);
+}
+
 /* answer: to the change; empty if there was none. */
 static void print_json(Context *context, const Answer *answer, const Check *check, char *token, char **urls,
                 Obstacle obstacle) {
@@ -303,10 +302,8 @@ static void print_json(Context *context, const Answer *answer, const Check *chec
                 "terminal_command", "urls", "server_commands", "pin", "url_file", "job", NULL };
         const size_t n_omitted = text_is_set(answer->id) ? 0 : answer->version > 0 ? 1 : 2;
         g_autofree char *pin = obtain_pin(context, urls), *url_file = beat_url_file(urls, pin);
-        g_autofree char *advice_line =
-                        g_strstrip(g_strdelimit(advice_for_curl(context, obstacle), "\n", ' '));
-        g_autofree char *command = beat_command_for_scripts(urls[0]);
-        g_autofree char *terminal_command = beat_command_for_people(urls);
+        g_autofree char *advice = advice_for(context, urls, obstacle);
+        g_autofree char *command = beat_command_with_curl(urls, pin);
         g_autofree char *server_commands = beat_commands_for_server(urls, pin);
         _cleanup_(job_lines_freep) JobLines *job = job_lines_of(check, urls, pin);
         const NewToken shown = {
@@ -314,9 +311,9 @@ static void print_json(Context *context, const Answer *answer, const Check *chec
                 .version = answer->version,
                 .token = token,
                 .url = urls[0],
-                .command = is_for_people(context) ? terminal_command : command,
-                .advice = advice_line,
-                .terminal_command = terminal_command,
+                .command = command,
+                .advice = g_strstrip(g_strdelimit(advice, "\n", ' ')),
+                .terminal_command = command,
                 .urls = urls,
                 .server_commands = server_commands,
                 .pin = pin,
@@ -327,23 +324,10 @@ static void print_json(Context *context, const Answer *answer, const Check *chec
         json_print_object(&new_token_type, &shown, members + n_omitted, context->json);
 }
 
-/* For a URL file. It must not get its address from beat_url, which would take away the pin. */
 static void print_advice(const Context *context, char *const *urls, Obstacle obstacle, FILE *stream) {
-        const bool is_local = obstacle != OBSTACLE_NONE && is_loopback(urls[0] + strlen("http://"));
+        g_autofree char *advice = advice_for(context, urls, obstacle);
 
-        if (obstacle == OBSTACLE_NOT_SERVED)
-                (void) fprintf(stream, "\nThis node accepts beats %s\n", when_served(context));
-        if (obstacle == OBSTACLE_LOOPBACK_SOCKET)
-                (void) fputs(ADVICE_FOR_PROXY, stream);
-        else if (is_local && urls[1] && !is_loopback(urls[1] + strlen("http://")))
-                (void) fputs("\nThe first address works only on the node itself. On another host, omit "
-                             "it.\n",
-                                stream);
-        else if (is_local)
-                (void) fputs("\nThis address works only on the node itself. For other hosts, run\n"
-                             "\"quctl node edit NODE --advertise HOST:9901\", and then \"quctl check "
-                             "urls\".\n",
-                                stream);
+        (void) fputs(advice, stream);
         if (urls[1] && !is_in_container())
                 (void) fputs("\nEach of the other nodes takes beats only if it runs " PUBLIC_SOCKET_UNIT
                              ".\n",
@@ -374,8 +358,16 @@ static void print_indented(const char *text) {
                 (void) printf("  %s\n", *line);
 }
 
-static void print_for_job(Context *context, const Check *check, char *const *urls, Obstacle obstacle) {
-        g_autofree char *pin = obtain_pin(context, urls), *curl = beat_command_for_people(urls);
+static void print_curl_line(char *const *urls, const char *pin, FILE *stream) {
+        g_autofree char *curl = beat_command_with_curl(urls, pin);
+
+        (void) fprintf(stream,
+                        "\nTo report with curl alone, append \";\" and this command to the job.\n\n  %s\n",
+                        curl);
+}
+
+static void print_lines_for_script(
+                const Context *context, const Check *check, char *const *urls, const char *pin) {
         _cleanup_(job_lines_freep) JobLines *job = job_lines_of(check, urls, pin);
         g_auto(GStrv) advice_lines = wrap_text(job->timer_advice, ADVICE_COLUMNS);
         g_autofree char *timer_advice = g_strjoinv("\n", advice_lines);
@@ -397,19 +389,16 @@ static void print_for_job(Context *context, const Check *check, char *const *url
                       "To test the setup, run the job once, and then \"quctl why %s\" here.\n"
                       "\"quctl check urls\" prints the URLs again.\n",
                         timer_advice, word);
-        print_advice(context, urls, obstacle, stdout);
-        (void) printf("\nIf you cannot install quptime-beat, append \";\" and this command to the "
-                      "job.\n%s\n  %s\n",
-                        pin ? "This command does not encrypt. See quptime-jobs(7).\n" : "", curl);
 }
 
-static void print_for_scripts(const Context *context, const char *url, Obstacle obstacle) {
-        g_autofree char *command = beat_command_for_scripts(url),
-                        *advice = advice_for_curl(context, obstacle);
+static void print_for_job(Context *context, const Check *check, char *const *urls, Obstacle obstacle) {
+        g_autofree char *pin = obtain_pin(context, urls), *url = text_escape(urls[0]);
 
-        (void) printf("\nRun this after the job, for example in its crontab line. The token is not shown "
-                      "again. To report a failed job too, append /$? to the URL.\n\n  %s\n%s",
-                        command, advice);
+        if (is_for_people(context))
+                print_lines_for_script(context, check, urls, pin);
+        print_advice(context, urls, obstacle, stdout);
+        print_curl_line(urls, pin, stdout);
+        (void) printf("\nIf a program takes only a URL, give it this one.\n\n  %s\n", url);
 }
 
 void beat_token_print(
@@ -431,10 +420,8 @@ void beat_token_print(
                 print_json(context, answer, check, context->new_token, urls, obstacle);
         else if (is_for_server)
                 print_for_server(context, urls, obstacle);
-        else if (is_for_people(context))
-                print_for_job(context, check, urls, obstacle);
         else
-                print_for_scripts(context, urls[0], obstacle);
+                print_for_job(context, check, urls, obstacle);
 }
 
 void beat_token_print_again(Context *context, const Check *check, bool is_for_server) {
@@ -452,4 +439,7 @@ void beat_token_print_again(Context *context, const Check *check, bool is_for_se
         (void) fflush(stdout);
         if (!context->quiet)
                 print_advice(context, urls, obstacle, stderr);
+        /* Only on a terminal, because a log of the standard error must not get the token. */
+        if (!context->quiet && !is_for_server && is_for_people(context))
+                print_curl_line(urls, pin, stderr);
 }

@@ -13,7 +13,6 @@
 #include "base/text.h"
 #include "model/beat.h"
 #include "model/findings.h"
-#include "model/level.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 #include "wire/json-path.h"
@@ -234,6 +233,8 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         if (path->findings)
                 g_string_append(json, ",\"findings\":true");
         g_string_append(json, ",\"http\":true");
+        if (path->known_nodes > 0)
+                g_string_append_printf(json, ",\"known_nodes\":%" PRIu64, path->known_nodes);
         if (path->findings && path->fail)
                 append_all_findings(json, text);
         if (path->run) {

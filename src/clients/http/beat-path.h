@@ -14,12 +14,13 @@ typedef struct BeatPath {
         char *token;
         bool start;
         bool fail;
-        bool log;            /* only a message, which changes nothing */
-        bool findings;       /* the message of a failure lists them: model/findings.h */
-        bool is_stated;      /* the URL says what happened, so the body does not */
-        int64_t exit_status; /* 0: none, or success */
-        const char *message; /* of the query; borrowed, and may be NULL */
-        const char *run;     /* likewise */
+        bool log;             /* only a message, which changes nothing */
+        bool findings;        /* the message of a failure lists them: model/findings.h */
+        bool is_stated;       /* the URL says what happened, so the body does not */
+        int64_t exit_status;  /* 0: none, or success */
+        uint64_t known_nodes; /* Beat.known_nodes */
+        const char *message;  /* of the query; borrowed, and may be NULL */
+        const char *run;      /* likewise */
 } BeatPath;
 void beat_path_done(BeatPath *path);
 

@@ -56,18 +56,17 @@ export function jobLines(printed, named, notes) {
     const zone = job.cron_zone && `, on a host with the time zone ${job.cron_zone}`;
     const place = start ? `crontab -e${zone}` : "the job's script";
     return [
-        copyable("URL", named(printed.url)),
+        copyable("URL, for a program that takes only a URL", named(printed.url)),
         notes,
         copyable(`One line for ${place}`, start + named(job.curl_command)),
         el("p", { class: "small" }, "Replace PROGRAM with your job. The line reports both success and failure. ",
-            "Other users of the job's host can see the URL in the process list. ",
-            isPlainHttp(printed) && el("b", {}, "This way is unencrypted, so others on the network can read the URL.")),
-        folded("Encrypted, with the job's output",
+            "Other users of the job's host can see the URL in the process list."),
+        missingPinNote(printed),
+        folded("With the output of a failed job",
             installation("the job's host"),
             copyable("2. Paste this there as root", named(job.save_command) + job.script_test),
             remark(`If another user runs the job, run "chown USER ${job.path}". ` +
                 "If the job already has a URL file, use its path instead."),
-            missingPinNote(printed),
             copyable(`3. Start the job like this in ${place}`, start + job.run_command),
             folded("If the line has cd, && or |", copyable("Replace LINE with all of it", start + job.shell_command)),
             folded("If a systemd timer starts the job",

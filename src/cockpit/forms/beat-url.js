@@ -23,7 +23,7 @@ export async function describeServing(urls, onServed) {
     const isChosen = Boolean(currentCluster()?.node.BeatUrl); // by the administrator, for a web server
     const serving = await readServing();
     const isServedHere = !isChosen && Boolean(serving.origin); // now or later, so that the lines stay valid
-    const { origin } = new URL(urls[0]);
+    const { host } = new URL(urls[0]);
     const otherHost = urls.slice(1).map(url => new URL(url)).find(({ hostname }) => !isLoopback(hostname))?.host;
     const offer = !isChosen &&
         offerServing(serving, `This host takes no beats yet. ${EXPOSURE}`, () => serve().then(onServed));
@@ -33,7 +33,9 @@ export async function describeServing(urls, onServed) {
             callout("notice", "This URL works only on this host. Other hosts need the address of your web server."),
         urls.length > 1 && el("p", { class: "small dim" }, "Each of the other nodes must be set up to take beats too."),
     ];
-    return [offer, notes, text => isServedHere ? text.replaceAll(`${origin}/`, `${serving.origin}/`) : text];
+    /** @param {string} text which has the address with http://, or with https:// for the pin */
+    const named = text => text.replaceAll(`://${host}/`, `://${new URL(serving.origin).host}/`);
+    return [offer, notes, isServedHere ? named : text => text];
 }
 
 /**

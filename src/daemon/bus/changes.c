@@ -232,6 +232,7 @@ typedef struct BeatOptions {
         char *message;
         char *all_findings;
         uint64_t exit_status;
+        uint64_t known_nodes;
         char *run;
         usec_t at; /* of a beat from a backup */
         usec_t duration;
@@ -244,6 +245,7 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, log, FIELD_BOOL),
         FIELD(BeatOptions, findings, FIELD_BOOL),
         FIELD(BeatOptions, http, FIELD_BOOL),
+        FIELD(BeatOptions, known_nodes, FIELD_UINT),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
         FIELD(BeatOptions, all_findings, FIELD_STRING, .max = FINDINGS_LISTED_MAX_BYTES),
         FIELD(BeatOptions, exit_status, FIELD_UINT),
@@ -282,6 +284,7 @@ static char *encode_beat(const Check *check, const BeatOptions *options, usec_t 
                         .failed = options->fail,
                         .message = options->message,
                         .over_http = options->http,
+                        .known_nodes = options->known_nodes,
                         .exit_status = options->exit_status,
                         .run = options->start ? options->run : NULL,
                         .ended_run = options->start ? NULL : options->run,

@@ -3,6 +3,7 @@
 
 #include "alerts/account.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "consensus/clock.h"
 #include "model/beat.h"
 
@@ -210,14 +211,26 @@ static void end_unheard(const Holds *holds, const Check *check, Beat *beat) {
         beat->unheard_from = 0;
 }
 
+/* A sender with one URL is not to blame while its node is dead. But if a sender knows three nodes and
+ * reaches none, its silence is real. With beat_url, a sender usually has only that address. */
+bool missed_beat_needs_last_node(const Value *value, const Beat *last) {
+        const ClusterMeta *meta = value_meta(value);
+
+        if (last->known_nodes > 0)
+                return last->known_nodes == 1;
+        return meta && text_is_set(meta->beat_url);
+}
+
 static Receivers receivers_after(const Value *value, const JobReceivers *of_jobs, const Beat *last) {
         const char *node_id = beat_has_details(last) ? last->node_id : NULL;
         size_t n;
         Record *const *peers = value_slice(value, RECORD_PEER, &n);
 
-        for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(of_jobs->by_last_node)); i++)
+        if (!missed_beat_needs_last_node(value, last))
+                return of_jobs->anywhere;
+        for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(of_jobs->by_node)); i++)
                 if (g_strcmp0(peers[i]->id, node_id) == 0)
-                        return of_jobs->by_last_node[i];
+                        return of_jobs->by_node[i];
         return of_jobs->anywhere;
 }
 

@@ -28,10 +28,10 @@
 #include "alerts/holds.h"
 #include "base/limits.h"
 
-/* Whether a live node takes beats over HTTP, among the nodes that a job can reach. */
+/* Whether a live node takes beats over HTTP. */
 typedef struct JobReceivers {
-        Receivers by_last_node[PEERS_MAX]; /* of the job's last beat, in the order of value_slice() */
-        Receivers anywhere;                /* if that node is no member */
+        Receivers by_node[PEERS_MAX]; /* in the order of value_slice() */
+        Receivers anywhere;
 } JobReceivers;
 
 /* These add the excused beats to the delta, for what has ended within RuleTiming.grace. */
@@ -39,6 +39,8 @@ void missed_beats_excuse(Holds *holds, Delta *delta); /* by windows */
 void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);
 /* By the last time without a master. resumed: as in notifier_set_resumed(). */
 void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta);
+/* Whether the sender of the beat can reach only the node that took it. */
+bool missed_beat_needs_last_node(const Value *value, const Beat *last);
 /* Begins and ends the absences of the jobs that report over HTTP. */
 void missed_beats_follow_receivers(Holds *holds, const JobReceivers *of_jobs, Delta *delta);
 

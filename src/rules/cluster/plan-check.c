@@ -133,6 +133,7 @@ static void take_details(Beat *beat, const Beat *report) {
         g_free(beat->node_id);
         beat->node_id = g_strdup(report->node_id);
         beat->over_http = report->over_http;
+        beat->known_nodes = report->known_nodes;
         beat->unheard_from = 0;
         beat->details_number = beat->number + 1;
 }

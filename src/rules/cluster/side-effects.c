@@ -612,8 +612,8 @@ static void compare_beat_keys(Comparison *c) {
         FOREACH (const Check, check, checks)
                 if (check->type == CHECK_BEAT && text_is_set(check->token))
                         g_ptr_array_add(pinned, g_strdup(name_of(check)));
-        say_list(c, "the key for beats changes, so a URL file with the previous pin", "stops working for",
-                        pinned);
+        say_list(c, "the key for beats changes, so a URL file or curl line with the previous pin",
+                        "stops working for", pinned);
 }
 
 bool side_effects_are_possible(const Value *before) {

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cluster/changed-checks.h"
 #include "core/state.h"
+#include "model/level.h"
 #include "model/reason.h"
 #include "wire/codec.h"
 #include "wording/time-text.h"
@@ -158,6 +159,8 @@ bool beats_take(Core *core, Instant now, const Change *change) {
         g_free(beat->node_id);
         beat->node_id = g_strdup(core->node_id);
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
+        if (value_level(core->value) < LEVEL_2_0) /* LEVEL_MIN */
+                beat->known_nodes = 0;
         merge_report(&watch->next, TAKE_PTR(beat), now);
         g_ptr_array_add(watch->callers, g_strdup(change->id));
         return true;
@@ -404,7 +407,7 @@ static void vote_unheard(const Core *core, const Beat *beat, Observation *observ
         const char *trouble = "cannot report, because no live node takes beats over HTTP";
         g_autofree char *text = NULL;
 
-        if (receivers_share_one_url(core))
+        if (peer && value_n_voters(core->value) > 1 && missed_beat_needs_last_node(core->value, beat))
                 trouble = "may be unable to report, because no live node is known to get the beats";
         text = g_strdup_printf("the %s %s", sender_noun(beat), trouble);
         vote(observation, OBSERVATION_ABSTAINED,

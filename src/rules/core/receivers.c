@@ -3,7 +3,6 @@
 /* Whether a live node takes beats over HTTP. Each node announces that of itself. The master needs it for
  * alerts/missed-beats.h. */
 
-#include "base/text.h"
 #include "core/state.h"
 #include "model/beat.h"
 #include "wire/codec.h"
@@ -71,22 +70,12 @@ Receivers core_receivers(const Core *core, Instant now) {
         return found;
 }
 
-bool receivers_share_one_url(const Core *core) {
-        const ClusterMeta *meta = value_meta(core->value);
-
-        return meta && text_is_set(meta->beat_url);
-}
-
-/* With beat_url, a job has only that address. For example, it is a proxy on alpha, and then the socket of
- * bravo is of no use to the job. Only its own last beat shows which node it reaches. */
 JobReceivers receivers_of_jobs(const Core *core, Instant now) {
         JobReceivers receivers = { .anywhere = core_receivers(core, now) };
-        const bool has_one_url = receivers_share_one_url(core);
         size_t n;
         Record *const *peers = value_slice(core->value, RECORD_PEER, &n);
 
-        for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(receivers.by_last_node)); i++)
-                receivers.by_last_node[i] = has_one_url ? count_node(core, now, peers[i]->id, RECEIVERS_NONE)
-                                                        : receivers.anywhere;
+        for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(receivers.by_node)); i++)
+                receivers.by_node[i] = count_node(core, now, peers[i]->id, RECEIVERS_NONE);
         return receivers;
 }

@@ -227,7 +227,6 @@ Observation *beats_observe(const Core *core, Instant now, const char *check_id);
 
 /* receivers.c: which nodes take beats over HTTP */
 void receivers_announce(Core *core, const char *node_id);
-bool receivers_share_one_url(const Core *core);
 JobReceivers receivers_of_jobs(const Core *core, Instant now);
 int receivers_receive(Core *core, const char *from, const char *params, size_t size, char **reterr);
 

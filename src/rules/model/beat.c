@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "model/finding-memory.h"
 #include "model/findings.h"
+#include "model/level.h"
 #include "model/to-phrase.h"
 
 #define EARLY_ALWAYS_USEC (10 * USEC_PER_SEC)
@@ -37,6 +38,7 @@ static const Field beat_fields[] = {
         FIELD(Beat, findings, FIELD_LIST, .object = &beat_finding_type, .max = FINDINGS_MAX),
         FIELD(Beat, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Beat, over_http, FIELD_BOOL),
+        FIELD(Beat, known_nodes, FIELD_UINT, .since = LEVEL_2_0),
         FIELD(Beat, unheard_from, FIELD_USEC),
         FIELD(Beat, gone_at, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES),
         FIELD(Beat, gone_after, FIELD_STRING, .max = FINDINGS_GONE_MAX_BYTES),

@@ -12,6 +12,9 @@
 #define BEAT_REASON_MAX_BYTES 170  /* of it in a vote, to fit into one line of a notification */
 #define BEAT_RUN_MAX_BYTES 64
 
+/* In a request: how many nodes its sender would try. */
+#define BEAT_HEADER_KNOWN_NODES "Known-Nodes"
+
 #define BEAT_SOURCE_SERVER "server"
 #define BEAT_SOURCE_JOB "job"
 
@@ -48,7 +51,8 @@ typedef struct Beat {
         GPtrArray *findings; /* of BeatFinding; only a record has their dates */
         char *node_id;       /* of the node that took the beat; NULL: not known */
         bool over_http;
-        usec_t unheard_from; /* since then, no live node takes beats over HTTP; 0: one does */
+        uint64_t known_nodes; /* how many nodes its sender would try; 0: not known */
+        usec_t unheard_from;  /* since then, no live node takes beats over HTTP; 0: one does */
         /* Of the findings that went away during an incident: model/finding-returns.h. */
         char *gone_at, *gone_after;
 } Beat;

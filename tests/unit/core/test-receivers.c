@@ -179,6 +179,47 @@ static void test_one_url(void) {
         cluster_end();
 }
 
+static void test_known_nodes(void) {
+        begin(3, 0x7); /* the job has only the URL of a */
+        submit((Beat){ .over_http = true, .known_nodes = 1 });
+        lose_a();
+        assert_mails(HOUR, "CANNOT PROBE job");
+        assert_last_says("node a took the last one");
+        host_start(0);
+        assert_mails(14 * MINUTE, "RECOVERED a");
+        cluster_play(2 * MINUTE);
+        g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN); /* it has had its chance */
+        cluster_end();
+
+        begin(3, 0x7); /* another node dies */
+        submit((Beat){ .over_http = true, .known_nodes = 1 });
+        host_stop(2);
+        assert_mails(16 * MINUTE, "DOWN c; DOWN job");
+        cluster_end();
+
+        for (int has_proxy = 0; has_proxy <= 1; has_proxy++) { /* the job could have reached b */
+                if (has_proxy)
+                        begin_behind_proxy();
+                else
+                        begin(3, 0x7);
+                submit((Beat){ .over_http = true, .known_nodes = 3 });
+                lose_a();
+                assert_mails(13 * MINUTE, "DOWN job");
+                cluster_end();
+        }
+}
+
+static void test_known_nodes_before_the_upgrade(void) {
+        cluster_options = (ClusterOptions){};
+        cluster_begin_before_upgrade(3);
+        assert_done(cluster_change(
+                        CHANGE_ADD, "check", NULL, "{'id':'job','name':'job','type':'beat','every':'10m'}"));
+        submit((Beat){ .over_http = true, .known_nodes = 1 });
+        cluster_play(MINUTE);
+        g_assert_cmpint(cluster_state("job"), ==, CHECK_UP);
+        cluster_end();
+}
+
 static void test_job_on_the_node(void) {
         begin(3, /* first_takers= */ 0);
         submit((Beat){});
@@ -288,6 +329,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/receivers/long-interval", test_long_interval_has_no_effect);
         g_test_add_func("/receivers/other-node", test_other_node);
         g_test_add_func("/receivers/one-url", test_one_url);
+        g_test_add_func("/receivers/known-nodes", test_known_nodes);
+        g_test_add_func("/receivers/known-nodes-before-the-upgrade", test_known_nodes_before_the_upgrade);
         g_test_add_func("/receivers/job-on-the-node", test_job_on_the_node);
         g_test_add_func("/receivers/restarts-meanwhile", test_restarts_meanwhile);
         g_test_add_func("/receivers/node-is-replaced", test_node_is_replaced);

@@ -99,15 +99,19 @@ static void test_readable_names(void) {
         g_assert_cmpstr(twin, !=, cases[0][1]);
 }
 
-static void test_curl_tries_each_node(void) {
-        const Check check = { .id = "id", .name = "backup" };
-        _cleanup_(job_lines_freep) JobLines *one = lines_of("backup", NULL, 0);
-        _cleanup_(job_lines_freep) JobLines *two = job_lines_of(&check,
-                        (char *[]){ "http://a/beat/id/t", "http://b/beat/id/t", NULL }, /* pin= */ NULL);
+static void test_curl(void) {
+        char *urls[] = { "http://a/i%20d/t", "http://b/i/t", "http://c/i/t", "http://d/i/t", NULL };
+        g_autofree char *nodes = beat_command_with_curl(urls, "sha256//key=");
+        g_autofree char *proxy =
+                        beat_command_with_curl((char *[]){ "https://p/i/t", NULL }, /* pin= */ NULL);
 
-        g_assert_true(g_str_has_prefix(one->curl_command, "PROGRAM; curl "));
-        g_assert_true(g_str_has_suffix(one->curl_command, " http://alpha:9902/beat/id/token/$?"));
-        g_assert_nonnull(strstr(two->curl_command, " 'http://a/beat/id/t' 'http://b/beat/id/t';"));
+        g_assert_cmpstr(nodes, ==,
+                        "(s=$?; for try in $(seq 30); do for url in 'https://a/i'\\%'20d/t' 'https://b/i/t' "
+                        "'https://c/i/t'; do curl -fsS -m 15 -k --pinnedpubkey 'sha256//key=' "
+                        "-H Known-Nodes:3 -o /dev/null \"$url/$s\" && exit; done; sleep 10; done; exit 1)");
+        g_assert_cmpstr(proxy, ==,
+                        "(s=$?; for try in $(seq 30); do for url in 'https://p/i/t'; do curl -fsS -m 15 "
+                        "-o /dev/null \"$url/$s\" && exit; done; sleep 10; done; exit 1)");
 }
 
 int main(int argc, char **argv) {
@@ -116,6 +120,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/beat-job/periods", test_periods);
         g_test_add_func("/beat-job/names", test_names);
         g_test_add_func("/beat-job/readable-names", test_readable_names);
-        g_test_add_func("/beat-job/curl", test_curl_tries_each_node);
+        g_test_add_func("/beat-job/curl", test_curl);
         return g_test_run();
 }

@@ -366,6 +366,19 @@ class Beats(Case):
             for text in wanted:
                 self.assertIn(text, self.calls("BeatWithToken")[-1])
 
+    def test_known_nodes(self):
+        self.daemon()
+        for suffix, header, number in (("", "", "1"), ("/0?rid=a", "", "1"), ("", "x", "1"), ("/0", "3", "3"),
+                                       ("/0?findings=1", "1", "1"), ("/0?findings=1", "", None)):
+            self.assertEqual(self.beat(f"job/{TOKEN}{suffix}", "--header", f"Known-Nodes:{header}")[0], 200)
+            sent = re.search(r'"known_nodes":\{"\w":(\d+)', self.calls("BeatWithToken")[-1])
+            self.assertEqual(sent and sent[1], number, (suffix, header))
+
+    def test_daemon_without_known_nodes(self):
+        self.daemon("--fail=BeatWithToken=org.quptime1.Error.Invalid=unknown member")
+        self.assertEqual(self.beat(f"job/{TOKEN}")[0], 503)
+        self.assertEqual(["known_nodes" in call for call in self.calls("BeatWithToken")], [True, False])
+
     def test_says_that_it_takes_beats(self):
         self.daemon()
         for _ in range(2):

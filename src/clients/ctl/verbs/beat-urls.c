@@ -81,8 +81,8 @@ static void list_checks_with_tokens(const Context *context, const Document *docu
                 if (check->type != CHECK_BEAT || !text_is_set(check->token))
                         continue;
                 if (is_first)
-                        inform(context, "A URL file with the previous pin no longer works. Print the new "
-                                        "lines:");
+                        inform(context, "Each URL file and each curl line with the previous pin no longer "
+                                        "works.\nPrint the new lines:");
                 is_first = false;
                 word = text_shell_word(check->name);
                 inform(context, "  quctl check urls %s", word);
@@ -107,6 +107,7 @@ const Verb verb_cluster_rotate_beat_key = {
         .name = "cluster rotate-beat-key",
         .help = "Replace a stolen key for beats",
         .more = "Each server and job with a pin then needs the new lines of \"quctl check urls\".\n"
+                "That also applies to a curl line in a crontab.\n"
                 "A restore does not undo this.\n",
         .method = "RotateBeatKey",
         .run = run_rotate,
