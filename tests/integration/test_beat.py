@@ -74,7 +74,7 @@ def test_tokens_and_mistakes():
         node.quctl(*add, "--schedule", "Mon..Fri 02:00 UTC")
         due = datetime.datetime.fromisoformat(json.loads(node.quctl("why", "backup", "--json").stdout)["next_beat"])
         assert f"{due:%T %Z}" == "02:00:00 UTC", due
-        assert f"{due.astimezone():%F %T %Z} (Mon..Fri 02:00 UTC, grace 5m0s)" in node.quctl("why", "backup").stdout
+        assert f"{due.astimezone():%F %T %Z} (Mon..Fri 02:00 UTC, grace 2h0m0s)" in node.quctl("why", "backup").stdout
         node.quctl("check", "add", "tcp", "port", "127.0.0.1:1")
         refused(node, "takes no beats", "beat", "port")
         refused(node, 'no check "bakup"', "beat", "bakup")

@@ -339,7 +339,7 @@ static void add_special_checks(const Day *day) {
         g_autofree char *cron = g_strdup_printf(
                         "{'name':'cron','id':'cron','type':'beat','every':'%ds'}", CRON_EVERY);
 
-        G_STATIC_ASSERT(CRON_GRACE * SEC == BEAT_GRACE_DEFAULT_USEC);
+        G_STATIC_ASSERT(CRON_GRACE * SEC == BEAT_GRACE_DEFAULT_MIN_USEC);
         if (day->has_cron)
                 assert_done(cluster_change(CHANGE_ADD, "check", NULL, cron));
         for (int i = 0; day_watches(day, RACK) && i < RACK_SIZE; i++) {

@@ -542,9 +542,9 @@ MUTANTS = {
         "history/recorder.c", "recorder->watch.unsure_from = recorder->watch.seen;", ""),
     # beats
     "a beat has no grace time": (
-        "core/beats.c", "now.realtime > usec_add(expected, beat_grace(check))", "now.realtime > expected"),
+        "core/beats.c", "now.realtime > usec_add(expected, watch->grace)", "now.realtime > expected"),
     "a beat is never overdue": (
-        "core/beats.c", "now.realtime > usec_add(expected, beat_grace(check))", "false"),
+        "core/beats.c", "now.realtime > usec_add(expected, watch->grace)", "false"),
     "a beat is dropped without a quorum": (
         "core/beats.c", "answer->outcome == CHANGE_NO_QUORUM || answer->outcome == CHANGE_UNKNOWN_OUTCOME ||", ""),
     "an absence excuses no beat": (

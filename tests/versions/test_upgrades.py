@@ -9,7 +9,9 @@ import shlex
 import shutil
 import signal
 import sqlite3
+import subprocess
 import tempfile
+import time
 
 import released
 import kuma_site
@@ -224,6 +226,42 @@ def test_the_status_204_is_up_after_the_upgrade():
         cluster.all_see("strict", "down")
         assert smtp.subjects()[len(first):] == ["RECOVERED default"], smtp.subjects()
         assert configuration(cluster) == exported
+
+
+def test_a_late_job_stays_down_after_the_upgrade():
+    """It is 10 minutes late, which the new default would allow. The web server is upgraded before its daemon."""
+    with cluster_of(LAST) as cluster, served(cluster.nodes[0], public=True) as root:
+        first = cluster.nodes[0]
+        smtp = add_mail(first)
+        add = "check", "add", "beat", "--every", "24h", "--alerts", "mail"
+        first.quctl(*add, "late")
+        token = first.quctl("--quiet", *add, "good", "--new-token").stdout.strip()
+        last_run = time.strftime("%FT%TZ", time.gmtime(time.time() - 24 * 3600 - 600))
+        subprocess.run(["busctl", f"--address=unix:path={first.socket}", "call", "org.quptime1", "/org/quptime1",
+                        "org.quptime1.Manager", "Beat", "sa{sv}", "late", "1", "at", "s", last_run], check=True)
+        wait_for("DOWN", lambda: "DOWN late" in smtp.subjects(), 40)
+
+        def report():
+            wait_for("the beat", lambda: get(f"{root}/beat/good/{token}") == (200, "OK"))
+
+        def late_votes():
+            votes = json.loads(first.quctl("--json=short", "why", "late").stdout)["votes"]
+            return [vote["detail"] for vote in votes]
+
+        report()
+        exported = configuration(cluster)
+        for node in cluster.nodes:
+            restart(node, THIS)
+            await_all_nodes(cluster)
+            report()
+        await_rise(*cluster.nodes)
+        first.quctl("config", "apply", "-", input=exported)
+        report()
+        wait_for("all votes", lambda: late_votes() == ["no beat within 24h5m0s"] * 3, 60, every=0.5)
+        assert "grace 2h" in first.quctl("why", "late").stdout
+        assert sorted(smtp.subjects()) == ["DOWN late", "UP good"], smtp.subjects()
+        first.quctl("beat", "late")
+        wait_for("the recovery", lambda: "RECOVERED late" in smtp.subjects(), 40)
 
 
 def test_a_new_host_joins_the_last_release():

@@ -20,7 +20,7 @@ ADVICE = "see docs/development/compatibility.md"
 DROPPED = re.compile(r"\S*/(wording|planned|suspended|doubts_uplink|corrects_presets|knows_proxy) |levels.json"
                      r"|join.probe/n_(peers|checks|alerts) |notice/items/event default=|meta/beat_key ")
 # The upgrade notes have these defaults, which have changed on purpose.
-CHANGED_DEFAULT = re.compile(r"\S*/expect_status default=")
+CHANGED_DEFAULT = re.compile(r"\S*/(expect_status|grace) default=")
 
 
 def formats():

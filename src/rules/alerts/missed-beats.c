@@ -6,9 +6,9 @@
 #include "base/text.h"
 #include "consensus/clock.h"
 #include "model/beat.h"
+#include "model/from-phrase.h"
 
 #define NEXT_RUN_SOON_USEC USEC_PER_HOUR
-#define EARLY_MAX_USEC USEC_PER_MINUTE
 #define VOTES_FOLLOW_USEC USEC_PER_MINUTE         /* after a beat or a deadline, with their rounds */
 #define SERVER_RETRIES_USEC (3 * USEC_PER_MINUTE) /* for two attempts, also if each waits for dead nodes */
 
@@ -16,7 +16,44 @@ static bool is_excused(const Beat *beat) {
         return beat->excused_number == beat->number + 1;
 }
 
+/* ---- outages ---- */
+
+static bool is_about_missing_beat(const Reason *reason) {
+        return reason->kind == REASON_JOB_LATE || reason->kind == REASON_SERVER_LATE ||
+               reason->kind == REASON_JOB_UNFINISHED || reason->kind == REASON_JOB_TOO_LONG;
+}
+
+/* The dates of beats come from any node's clock, so they are compared only if the reason names no beat. */
+static bool has_reported_since(const CheckStatus *status, const Reason *reason, const Beat *beat) {
+        if (reason->last_beat > 0)
+                return reason->last_beat != beat->at;
+        return reason->lacks_first_beat || beat->at >= status->since;
+}
+
+Reason *missed_beat_outage(const Value *value, const Beat *beat) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, beat->check_id ?: "");
+        g_autoptr(GPtrArray) reasons = NULL;
+
+        if (!status || status->state != CHECK_DOWN || beat->number == 0)
+                return NULL;
+        if (beat->rescheduled_at >= status->since) /* a window has excused the outage */
+                return NULL;
+        reasons = reasons_of_detail(status->reasons, status->detail, CHECK_BEAT);
+        FOREACH (const Reason, reason, reasons)
+                if (is_about_missing_beat(reason) && !has_reported_since(status, reason, beat))
+                        return reason_copy(reason);
+        return NULL;
+}
+
 /* ---- windows ---- */
+
+/* Its grace time may have grown since. */
+static bool was_down_before(const Value *value, const Beat *beat, usec_t instant) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, beat->check_id);
+        _cleanup_(reason_freep) Reason *outage = missed_beat_outage(value, beat);
+
+        return outage && status->since < instant;
+}
 
 /* Whether the period explains the missing beat: it overlaps the time from when the beat was expected to the
  * end of its grace. A job that was already overdue before the window has a real outage. */
@@ -27,7 +64,8 @@ static bool was_missed_in(const Holds *holds, const Period *period, const Check 
 
         if (expected >= period->end || period->end <= period->start)
                 return false;
-        if (usec_add(expected, beat_grace(check)) >= period->start)
+        if (usec_add(expected, beat_grace(check)) >= period->start &&
+                        !was_down_before(holds->value, beat, period->start))
                 return true;
         /* The beat was overdue before this period. If its outage has no time down, all of it was planned or
          * not observed, as when the beat was due in an earlier window that this one continues. */
@@ -71,7 +109,7 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
 
 /* A punctual beat may come this much before its time, because runs and clocks differ. */
 static usec_t early_margin(const Check *check) {
-        return MIN(EARLY_MAX_USEC, beat_grace(check) / 5);
+        return beat_grace_for_early(check) / 5;
 }
 
 /* When the beat is missing, either after its grace time or after the longest run. */

@@ -34,6 +34,10 @@ typedef struct JobReceivers {
         Receivers anywhere;
 } JobReceivers;
 
+/* Why the check is down, if that is for a missing beat, and no beat has come since. Otherwise NULL. Then
+ * other times must not bring it up: nothing shows that the job works again. The caller frees. */
+struct Reason *missed_beat_outage(const Value *value, const Beat *beat);
+
 /* These add the excused beats to the delta, for what has ended within RuleTiming.grace. */
 void missed_beats_excuse(Holds *holds, Delta *delta); /* by windows */
 void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);

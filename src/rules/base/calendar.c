@@ -18,6 +18,8 @@
 #define YEAR_2200 (INT64_C(7258118400) * SECOND)
 #define NO_VALUE INT64_MAX
 #define ALL_WEEKDAYS 0x7fU
+/* The gaps repeat after these, which are 5 years of a weekly calendar, or 10 days of an hourly one. */
+#define GAP_SAMPLE_MATCHES 256
 
 typedef enum Part { YEARS, MONTHS, DAYS, HOURS, MINUTES, SECONDS, N_PARTS } Part;
 
@@ -469,6 +471,31 @@ usec_t calendar_next(const Calendar *calendar, usec_t after_usec) {
 
 usec_t calendar_next_or_made_up(const Calendar *calendar, usec_t after_usec) {
         return next_of_all(calendar, after_usec, /* makes_up= */ true);
+}
+
+/* The first local time from this one on that matches. At least YEAR_2200: there is none. */
+static int64_t next_local(const Calendar *calendar, int64_t local) {
+        for (int64_t next; local < YEAR_2200 && (next = advance(calendar, local)) != local;)
+                local = next;
+        return local;
+}
+
+usec_t calendar_shortest_gap(const Calendar *calendar) {
+        int64_t own = -1, further = calendar->further ? -1 : YEAR_2200, last = -1;
+        usec_t shortest = USEC_INFINITY;
+
+        for (unsigned i = 0; i < GAP_SAMPLE_MATCHES; i++) {
+                if (own <= last)
+                        own = next_local(calendar, last + 1);
+                if (further <= last)
+                        further = next_local(calendar->further, last + 1);
+                if (MIN(own, further) >= YEAR_2200)
+                        break;
+                if (last >= 0)
+                        shortest = MIN(shortest, (usec_t) (MIN(own, further) - last));
+                last = MIN(own, further);
+        }
+        return shortest;
 }
 
 /* No calendar matches from 2200 on, and sums of such numbers cannot overflow. */

@@ -39,6 +39,10 @@ usec_t calendar_next(const Calendar *calendar, usec_t after_usec);
 /* Likewise, but every time that a change of the clocks skips matches when they change. */
 usec_t calendar_next_or_made_up(const Calendar *calendar, usec_t after_usec);
 
+/* The shortest time between two matches, as the zone's clocks show it. So a daily calendar has 24 hours,
+ * although one day in spring is shorter. USEC_INFINITY: it matches at most once. */
+usec_t calendar_shortest_gap(const Calendar *calendar);
+
 /* Arithmetic by the clocks of the calendar's zone, for base/recurrence.h. */
 
 /* The first instant at which the clocks show `span` more than at this one, or jump over that time. */

@@ -31,6 +31,7 @@ typedef struct Report {
 typedef struct BeatWatch {
         Record *check;
         Calendar *calendar;
+        usec_t grace;
 
         Beat *last;           /* committed */
         usec_t seen_at;       /* CLOCK_BOOTTIME when this node learned of the last beat */
@@ -248,6 +249,7 @@ static BeatWatch *watch_check(Beats *beats, Record *check) {
                 (void) calendar_free(watch->calendar);
                 watch->check = record_ref(check);
                 watch->calendar = beat_calendar_new(check->object);
+                watch->grace = beat_grace(check->object);
         }
         return watch;
 }
@@ -380,7 +382,7 @@ static void vote_overdue(const Core *core, const BeatWatch *watch, Instant now, 
         vote_missing(core, watch->last, now, expected,
                         (Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : late,
                                         .subject = run,
-                                        .limit = run ? 0 : check->every + beat_grace(check) },
+                                        .limit = run ? 0 : check->every + watch->grace },
                         observation);
 }
 
@@ -452,7 +454,7 @@ static void judge_missing(const Core *core, const BeatWatch *watch, Instant now,
                 return vote_missing(core, beat, now, beat->started_at,
                                 (Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime },
                                 observation);
-        if (chance > 0 && now.realtime <= usec_add(last_chance, beat_grace(check)))
+        if (chance > 0 && now.realtime <= usec_add(last_chance, watch->grace))
                 return vote_unknown(beat, observation);
         vote_overdue(core, watch, now, last_chance, observation);
 }
@@ -464,18 +466,21 @@ static void abstain(Observation *observation, Fault fault, const char *text) {
 /* offline_since: by the cluster's clock, if this is the only node and it has no uplink. Otherwise 0. */
 static void judge(const Core *core, const BeatWatch *watch, Instant now, usec_t offline_since,
                 Observation *observation) {
-        const Check *check = watch->check->object;
         const Beat *beat = watch->last;
         usec_t expected = next_beat_at(watch, now);
-        const bool is_missing =
-                        runs_too_long(watch, now) || now.realtime > usec_add(expected, beat_grace(check));
+        const bool is_missing = runs_too_long(watch, now) || now.realtime > usec_add(expected, watch->grace);
         const bool shows_replaced = watch->owes_failure &&
                                     usec_distance(now.realtime, beat->replaced_at) < REPLACED_USEC;
+        _cleanup_(reason_freep) Reason *outage = missed_beat_outage(core->value, beat);
 
         if (beat_is_failed_run(beat) || shows_replaced)
                 return vote_failed(beat, observation);
         if (is_missing)
                 return judge_missing(core, watch, now, offline_since, observation);
+        if (outage) {
+                outage->votes = 0;
+                return vote_missing(core, beat, now, MIN(expected, now.realtime), *outage, observation);
+        }
         if (beat_has_findings(beat))
                 return vote_failed(beat, observation);
         if (expected == USEC_INFINITY && watch->calendar)
@@ -534,13 +539,12 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
 
 /* How long the first beat may still take. 0: it has come, it is overdue, or it can never be due. */
 static usec_t time_for_first_beat(const BeatWatch *watch, Instant now) {
-        const Check *check = watch->check->object;
         usec_t expected;
 
         if (watch->last->number > 0)
                 return 0;
         expected = next_beat_at(watch, now);
-        return expected == USEC_INFINITY ? 0 : usec_sub(usec_add(expected, beat_grace(check)), now.realtime);
+        return expected == USEC_INFINITY ? 0 : usec_sub(usec_add(expected, watch->grace), now.realtime);
 }
 
 /* The votes cannot tell the master that, because it need not be a voter of the check. */
@@ -558,8 +562,8 @@ static void await_deadline(Beats *beats, Instant now, BeatWatch *watch) {
         const usec_t chance = missed_beat_next_chance(check, watch->calendar, watch->last, now.realtime);
         const bool limits_run = check->max_runtime > 0 && watch->last->started_at > 0;
         const usec_t rests[] = {
-                usec_sub(usec_add(next_beat_at(watch, now), beat_grace(check)), now.realtime),
-                usec_sub(usec_add(chance, beat_grace(check)), now.realtime),
+                usec_sub(usec_add(next_beat_at(watch, now), watch->grace), now.realtime),
+                usec_sub(usec_add(chance, watch->grace), now.realtime),
                 limits_run ? usec_sub(check->max_runtime, running_for(watch, now)) : 0,
         };
 

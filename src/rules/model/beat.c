@@ -12,7 +12,7 @@
 #include "model/to-phrase.h"
 
 #define EARLY_ALWAYS_USEC (10 * USEC_PER_SEC)
-#define EARLY_MAX_USEC (5 * USEC_PER_MINUTE)
+#define GRACES_PER_PERIOD 12
 
 static const Field beat_fields[] = {
         FIELD(Beat, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -91,8 +91,23 @@ void beat_set_findings(Beat *beat, const char *text) {
         beat_set_finding_list(beat, list);
 }
 
+static usec_t shortest_period(const Check *check) {
+        _cleanup_(calendar_freep) Calendar *calendar = beat_calendar_new(check);
+
+        return calendar ? calendar_shortest_gap(calendar) : check->every;
+}
+
 usec_t beat_grace(const Check *check) {
-        return check->grace > 0 ? check->grace : BEAT_GRACE_DEFAULT_USEC;
+        usec_t share;
+
+        if (check->grace > 0)
+                return check->grace;
+        share = shortest_period(check) / GRACES_PER_PERIOD;
+        return CLAMP(share, BEAT_GRACE_DEFAULT_MIN_USEC, BEAT_GRACE_DEFAULT_MAX_USEC);
+}
+
+usec_t beat_grace_for_early(const Check *check) {
+        return MIN(check->grace ?: USEC_INFINITY, BEAT_GRACE_DEFAULT_MIN_USEC);
 }
 
 Calendar *beat_calendar_new(const Check *check) {
@@ -103,7 +118,7 @@ Calendar *beat_calendar_new(const Check *check) {
 }
 
 usec_t beat_expected(const Check *check, const Calendar *calendar, usec_t last_usec) {
-        usec_t early = MIN(EARLY_ALWAYS_USEC, beat_grace(check) / 10);
+        usec_t early = MIN(EARLY_ALWAYS_USEC, beat_grace_for_early(check) / 10);
 
         if (check->every > 0)
                 return usec_add(last_usec, check->every);
@@ -115,7 +130,7 @@ usec_t beat_expected(const Check *check, const Calendar *calendar, usec_t last_u
 static bool is_early_for(const Check *check, const Calendar *calendar, usec_t beat_usec, usec_t run_usec) {
         usec_t early = usec_sub(run_usec, beat_usec);
 
-        return early <= MIN(EARLY_MAX_USEC, beat_grace(check)) &&
+        return early <= beat_grace_for_early(check) &&
                calendar_next(calendar, usec_sub(run_usec, 4 * early)) == run_usec;
 }
 

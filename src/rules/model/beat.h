@@ -7,7 +7,8 @@
 #include "base/calendar.h"
 #include "model/check.h"
 
-#define BEAT_GRACE_DEFAULT_USEC (5 * USEC_PER_MINUTE)
+#define BEAT_GRACE_DEFAULT_MIN_USEC (5 * USEC_PER_MINUTE)
+#define BEAT_GRACE_DEFAULT_MAX_USEC USEC_PER_DAY
 #define BEAT_MESSAGE_MAX_BYTES 400 /* fits into a detail */
 #define BEAT_REASON_MAX_BYTES 170  /* of it in a vote, to fit into one line of a notification */
 #define BEAT_RUN_MAX_BYTES 64
@@ -75,7 +76,11 @@ GPtrArray *beat_findings(const Beat *beat); /* all, of ListedFinding; may be emp
 void beat_set_findings(Beat *beat, const char *text);
 void beat_set_finding_list(Beat *beat, const GPtrArray *list);
 
-usec_t beat_grace(const Check *check); /* effective */
+/* The effective one. The default is a twelfth of the shortest time between two runs, within the limits
+ * above: 5 minutes for an hourly job, 2 hours for a daily one. Slow if that needs the schedule. */
+usec_t beat_grace(const Check *check);
+/* The same, but at most BEAT_GRACE_DEFAULT_MIN_USEC. It limits how early a beat may be, and is fast. */
+usec_t beat_grace_for_early(const Check *check);
 /* The caller frees it. NULL: the check has no schedule, or this host lacks its time zone. */
 Calendar *beat_calendar_new(const Check *check);
 /* When a check that begins at last_usec expects its first beat, without the grace time. USEC_INFINITY:

@@ -113,7 +113,7 @@ typedef struct Check {
 
         usec_t every;       /* a beat check has this or a schedule */
         char *schedule;     /* base/calendar.h */
-        usec_t grace;       /* 0: BEAT_GRACE_DEFAULT_USEC */
+        usec_t grace;       /* 0: the default of beat_grace() */
         usec_t max_runtime; /* from a start to its beat; 0: no limit */
         char *token;
 

@@ -518,6 +518,73 @@ static void test_corrected(void) {
         }
 }
 
+static void test_default_grace(void) {
+        static const struct {
+                const char *schedule;
+                usec_t every, minutes;
+        } cases[] = {
+                { NULL, USEC_PER_MINUTE, 5 },
+                { NULL, USEC_PER_HOUR, 5 },
+                { NULL, USEC_PER_DAY, 120 },
+                { NULL, 30 * USEC_PER_DAY, 1440 },
+                { "*:*:*", 0, 5 },
+                { "30 2 * * * Europe/Berlin", 0, 120 },
+                { "Mon..Fri 02:00 UTC", 0, 120 },
+                { "Sun 02:00 America/New_York", 0, 840 },
+                { "0 1,22 * * * UTC", 0, 15 },
+                { "Mon,Wed 01,22:00 UTC", 0, 105 },
+                { "Mon,Sun 01,22:00 UTC", 0, 15 },
+                { "0 0 1,28 * * UTC", 0, 120 }, /* in February */
+                { "0 0 1 * mon UTC", 0, 120 },  /* the first of the month, or a Monday */
+                { "2031-*-1,4 00:00 UTC", 0, 360 },
+                { "monthly UTC", 0, 1440 },
+                { "2031-03-01 02:00 UTC", 0, 1440 },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                const Check check = { .schedule = (char *) cases[i].schedule, .every = cases[i].every };
+
+                g_assert_cmpuint(beat_grace(&check), ==, cases[i].minutes * USEC_PER_MINUTE);
+        }
+}
+
+static void test_only_a_beat_ends_an_outage(void) {
+        static const char *const edits[] = { "{\"grace\":\"1h\"}", "{\"every\":\"1d\",\"grace\":\"0s\"}",
+                "{\"every\":\"0s\",\"schedule\":\"13:00 UTC\"}" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(edits); i++) {
+                begin("\"every\":\"1h\"");
+                report(1, SUCCESS);
+                assert_after(5, CHECK_UP);
+                submit(nodes, CHANGE_EDIT, "{" EVERY "}");
+                assert_after(160, CHECK_DOWN);
+                submit(nodes, CHANGE_EDIT, edits[i]);
+                assert_after(120, CHECK_DOWN);
+                report(1, START);
+                assert_after(10, CHECK_DOWN);
+                restart_after(0);
+                assert_after(120, CHECK_DOWN);
+                g_assert_cmpuint(status()->transitions, ==, 2);
+                nodes[1].skew = -30 * (int64_t) SEC;
+                report(1, SUCCESS);
+                assert_after(10, CHECK_UP);
+                finish();
+        }
+}
+
+static void test_longer_max_runtime(void) {
+        begin("\"every\":\"1d\",\"max_runtime\":\"60s\"");
+        report(1, SUCCESS);
+        assert_after(5, CHECK_UP);
+        report(1, START);
+        assert_after(80, CHECK_DOWN);
+        submit(nodes, CHANGE_EDIT, "{\"max_runtime\":\"1h\"}");
+        assert_after(120, CHECK_DOWN);
+        report(1, SUCCESS);
+        assert_after(10, CHECK_UP);
+        finish();
+}
+
 static void test_lies(void) {
         begin(EVERY);
         submit(nodes + 2, CHANGE_BEAT, "[");
@@ -553,6 +620,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/flood", test_flood);
         g_test_add_func("/core/beats/disabled-and-removed", test_disabled_and_removed);
         g_test_add_func("/core/beats/corrected", test_corrected);
+        g_test_add_func("/core/beats/default-grace", test_default_grace);
+        g_test_add_func("/core/beats/only-a-beat-ends-an-outage", test_only_a_beat_ends_an_outage);
+        g_test_add_func("/core/beats/longer-max-runtime", test_longer_max_runtime);
         g_test_add_func("/core/beats/lies", test_lies);
         g_test_add_func("/beats/brief-failure", test_brief_failure);
         g_test_add_func("/beats/still-running", test_still_running);

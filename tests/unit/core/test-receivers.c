@@ -311,6 +311,23 @@ static void test_host_with_findings(void) {
         cluster_end();
 }
 
+static void test_longer_grace_and_a_window(void) {
+        for (int is_server = 0; is_server <= 1; is_server++) {
+                begin(1, ONLY_A);
+                submit((Beat){ .over_http = true, .lists_findings = is_server });
+                assert_mails(20 * MINUTE, "DOWN job");
+                assert_done(cluster_change(CHANGE_EDIT, "check", "job", "{'grace':'5h'}"));
+                assert_mails(10 * MINUTE, "");
+                assert_done(cluster_change(
+                                CHANGE_ADD, "window", NULL, "{'checks':['job'],'duration':'5m'}"));
+                assert_mails(20 * MINUTE, "");
+                g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN);
+                report();
+                assert_mails(5 * MINUTE, "RECOVERED job");
+                cluster_end();
+        }
+}
+
 static void test_planned_work(void) {
         begin(3, ONLY_A);
         assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['a'],'duration':'1h'}"));
@@ -337,6 +354,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/receivers/second-absence", test_second_absence);
         g_test_add_func("/receivers/no-excuse", test_no_excuse);
         g_test_add_func("/receivers/host-with-findings", test_host_with_findings);
+        g_test_add_func("/receivers/longer-grace", test_longer_grace_and_a_window);
         g_test_add_func("/receivers/planned-work", test_planned_work);
         g_test_add_func("/receivers/called-away", test_only_a_lost_node_is_called_away);
         g_test_add_func("/receivers/cut-reason", test_no_quorum_marks_a_cut_reason);
