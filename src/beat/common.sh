@@ -10,12 +10,12 @@
 # shellcheck disable=SC2317 # traps and "shielded" call functions
 
 usage() {
-        echo 'quptime-beat run --url-file FILE [--no-output] -- PROGRAM [ARGUMENT...]
-quptime-beat run --url-file FILE [--no-output] --shell LINE
-quptime-beat on-success|on-failure --url-file FILE [--no-output]
+        echo 'quptime-beat run --url-file FILE [OPTION...] -- PROGRAM [ARGUMENT...]
+quptime-beat run --url-file FILE [OPTION...] --shell LINE
+quptime-beat on-success|on-failure --url-file FILE [OPTION...]
 quptime-beat host [OPTION...]
 
-"run" runs a job, and reports its start, its exit status and the end of its messages.
+"run" runs a job, and reports its start, its exit status and, after a failure, the end of its messages.
 "on-success" and "on-failure" report the end of a system service. To use /etc/NAME.url, add this to its [Unit]:
   OnSuccess=quptime-beat-success@NAME.service
   OnFailure=quptime-beat-failure@NAME.service
@@ -25,7 +25,8 @@ It reports containers only if you enable their finder. "host --test" prints the 
 
   --url-file FILE     Read the URLs of the nodes from FILE (default for host: /etc/quptime-beat/host.url)
   --shell LINE        run: Run a quoted line with cd, && or |, as "bash -o pipefail -c" does
-  --no-output         Do not report the output of a job
+  --no-output         Do not report the output of a job, even after a failure
+  --always-output     Report the output of a job after a success too
   --test              host: Report now, to every node, and print the results
   --limit PERCENT     host: Report file systems that are fuller than this (default: 90)
   --ignore-file FILE  host: Skip the units, disks and containers in FILE (default: /etc/quptime-beat/ignore)

@@ -180,7 +180,7 @@ run_job() {
         beat_relay=$! beat_helpers="$beat_helpers $!"
         start_witness inside "$@" 2>/dev/null
         start_witness outside "$@" 2>/dev/null
-        if [ -n "$beat_no_output" ]; then
+        if [ "$beat_output" = never ]; then
                 start_job "$@" 7>&2 2>/dev/null
         else
                 start_job_and_copy_messages "$@"
@@ -206,8 +206,9 @@ run() {
         [ -z "${beat_url_file%%/*}" ] || beat_url_file=${PWD%/}/${beat_url_file#./}
         catch_signals
         run_job "$@" 7<>"$beat_dir/events"
-        [ -n "$beat_no_output" ] || await_messages
+        [ "$beat_output" = never ] || await_messages
         fail_if_messages_were_lost
+        is_output_wanted || rm -f "$beat_dir/output"
         set_deadline
         await "$starter"
         report_end
@@ -220,7 +221,7 @@ run_line() {
                         run "$beat_shell" -o pipefail -c "$beat_line" # does not return
                 fi
         done
-        # As a message of the job, the warning also reaches the nodes.
+        # As a message of the job, the warning is also in the report of a failure.
         # shellcheck disable=SC2016
         run sh -c 'echo "$0: $1" >&2; exec sh -c "$2"' quptime-beat \
                 "No shell here has pipefail, so only the last command of a pipe can fail the job. Install bash." \

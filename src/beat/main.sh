@@ -18,7 +18,7 @@ set_option() { # NAME VALUE
         esac
 }
 
-beat_verb=${1:-} beat_url_file='' beat_line='' beat_no_output='' beat_test='' beat_limit=''
+beat_verb=${1:-} beat_url_file='' beat_line='' beat_output=failure beat_test='' beat_limit=''
 beat_ignore_file='' beat_state_dir=/run/quptime-beat beat_finder_dir=''
 case $beat_verb in
 run | on-success | on-failure) shift ;;
@@ -33,7 +33,8 @@ while [ $# -gt 0 ]; do
         case $beat_verb:$1 in
         *:--) shift && break ;;
         *:-h | *:--help) usage && exit ;;
-        run:--no-output | on-*:--no-output) beat_no_output=yes ;;
+        run:--no-output | on-*:--no-output) beat_output=never ;;
+        run:--always-output | on-*:--always-output) beat_output=always ;;
         host:--test) beat_test=yes ;;
         run:--test) refuse '"run" has no option --test. To test the setup, run the real job once, and then "quctl why NAME" on a node.' ;;
         "$beat_verb":--*=*) set_option "${1%%=*}" "${1#*=}" ;;

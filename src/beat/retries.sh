@@ -154,6 +154,11 @@ arrange_retries() {
         fi
 }
 
+# Every local user of a node can read the output, and it may contain secrets.
+is_output_wanted() {
+        [ "$beat_output" = always ] || { [ "$beat_output" = failure ] && [ "$status" != 0 ]; }
+}
+
 report_end() {
         trouble="No node has taken the result of the job." output=$beat_dir/output
         [ -s "$output" ] || output=/dev/null

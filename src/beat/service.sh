@@ -81,7 +81,7 @@ print_log_of_run() {
 
 # The cause comes last, because a node keeps the end of the messages.
 print_service_messages() {
-        if [ -n "$invocation" ] && [ -z "$beat_no_output" ]; then print_log_of_run; fi
+        if [ -n "$invocation" ] && is_output_wanted; then print_log_of_run; fi
         [ -z "$cause" ] || printf '%s %s\n' "${MONITOR_UNIT:-The service}" "$cause"
 }
 

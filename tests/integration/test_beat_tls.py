@@ -206,8 +206,8 @@ def test_a_job_follows_the_cluster():
         urls.write_text(add_job(first)["url_file"].replace(":9902/", f":{port}/"))
 
         def report(message, script=SCRIPT):
-            subprocess.run(["sh", script, "run", "--url-file", urls, "--", "sh", "-c", f"echo {message} >&2"],
-                           env={"PATH": os.environ["PATH"], "XDG_STATE_HOME": cluster.base}, check=True)
+            subprocess.run(["sh", script, "run", "--url-file", urls, "--", "sh", "-c", f"echo {message} >&2; false"],
+                           env={"PATH": os.environ["PATH"], "XDG_STATE_HOME": cluster.base})
             wait_for(message, lambda: last_message(second) == message)
 
         first.quctl("node", "add", second.advertise, "--yes")

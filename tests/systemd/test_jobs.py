@@ -75,7 +75,8 @@ def test_the_timer_of_borgmatic():
                                         "Persistent=no\n")
         fire_timer(host)
         await_mail(smtp, "UP db-backup")
-        assert re.search(r"(?s)last beat .* ago: .*Successfully.*state +up since", node.sh("quctl why db-backup"))
+        assert re.search(r"(?s)last beat .* ago.*state +up since", node.sh("quctl why db-backup"))
+        assert not read_check(node, "db-backup")["beat_message"]
 
         host.sh("mv /srv/repository /srv/away")
         fire_timer(host)
@@ -100,7 +101,8 @@ def test_the_timer_of_borgmatic():
 # ---- a failure is not delivered, and the next run succeeds ----
 
 def run_jobs(host, names, program):
-    host.sh("".join(f"quptime-beat run --url-file /etc/{name}.url -- {program} & " for name in names) + "wait")
+    host.sh("".join(f"quptime-beat run --url-file /etc/{name}.url --always-output -- {program} & "
+                    for name in names) + "wait")
 
 
 def fail_unheard(host, names):

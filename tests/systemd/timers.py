@@ -4,6 +4,7 @@
 from twins import TOKEN, Site, play, sh, wait_for
 
 JOB = 'seq ${2:-0}; /bin/echo "run $INVOCATION_ID"; exit $1'
+ALWAYS = "Environment=OPTIONS=--always-output"
 
 
 class Service(Site):
@@ -45,11 +46,13 @@ def each_run_sends_its_own_lines():
     service = Service("ExecStart={job} 3")
     first, second = service.expect(3, text="run "), service.expect(3, text="run ")
     assert first not in second, second
-    Service("ExecStart={job} 0 500").expect(0, text="499\n500\nrun ")
+    Service("ExecStart={job} 0 500", for_templates=ALWAYS).expect(0, text="499\n500\nrun ")
 
 
 def without_output():
     sent = Service("ExecStart={job} 3", for_templates="Environment=OPTIONS=--no-output").expect(3)
+    assert not sent, sent
+    sent = Service("ExecStart={job} 0").expect(0)
     assert not sent, sent
 
 
@@ -92,7 +95,7 @@ def a_failed_dependency_does_not_repeat_the_previous_run():
         needed = Site()
         needed.write_unit("[Service]", "Type=oneshot", f"ExecStart=mkdir {needed.dir}/once")
         service = Service(f"ExecStart={{job}} {status}", "[Unit]", f"Requires={needed.unit}.service",
-                          f"After={needed.unit}.service")
+                          f"After={needed.unit}.service", for_templates=ALWAYS)
         service.expect(status, text="run ")
         sent = service.expect("fail")
         assert sent == f"{service.unit}.service did not start, because a dependency failed\n", sent

@@ -210,7 +210,8 @@ def the_end_of_a_service(server):
         return [f"{suffix.partition('?')[0]} {body.decode()}".strip() for suffix, body in server.node.beats]
 
     server.replace("journalctl", "#!/bin/sh\ncase $* in *cat*=a.service) echo log ;; esac\n")
-    assert report("on-success", "success exited 24") == ["0 log"]
+    assert report("on-success", "success exited 24") == ["0"]
+    assert report("on-success", "success exited 0", "--always-output") == ["0 log"]
     assert report("on-success", "exec-condition") == report("on-success", "") == []
     assert report("on-success", "success killed TERM") == ["fail log\na.service was killed by signal TERM"]
     assert report("on-failure", "exit-code exited 3", "--no-output") == ["3"]

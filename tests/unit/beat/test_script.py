@@ -184,8 +184,10 @@ def a_job_is_reported(server):
     assert server.run("cat; echo trouble >&2; exit 3", given=b"input\n") == (3, b"input\n", b"trouble\n")
     (end, body), = (beat for beat in server.node.beats if not beat[0].startswith("start?"))
     assert end.startswith("3?rid=") and body == b"trouble\n", server.node.beats
-    assert server.run("echo secret; echo secret >&2", "--no-output") == (0, b"secret\n", b"secret\n")
-    assert server.node.suffixes()[-1] == "0" and server.node.beats[-1][1] == b""
+    for status, options, sent in (0, [], b""), (0, ["--always-output"], b"secret\n"), (1, ["--no-output"], b""):
+        job = f"echo secret; echo secret >&2; exit {status}"
+        assert server.run(job, *options) == (status, b"secret\n", b"secret\n")
+        assert server.node.suffixes()[-1] == str(status) and server.node.beats[-1][1] == sent
     assert server.run("kill -s KILL $$") == (137, b"", b"") and server.node.suffixes()[-1] == "137"
     assert not list((server.dir / "tmp").iterdir())
 
@@ -283,7 +285,7 @@ def data_goes_to_the_job_untouched(server):
     ours, theirs = socket.socketpair()
     with ours, theirs, open(server.dir / "dump", "wb") as file, open(os.devnull, "wb") as null:
         for output in theirs, file, null:
-            said = server.run("echo rows; exec 3>&1; stat -Lc %i /proc/self/fd/3 >&2", stdout=output)[2]
+            said = server.run("echo rows; exec 3>&1; stat -Lc %i /proc/self/fd/3 >&2; exit 1", stdout=output)[2]
             assert said == server.node.beats[-1][1] == b"%d\n" % os.fstat(output.fileno()).st_ino
 
 
@@ -325,7 +327,7 @@ def a_whole_line(server):
     for shell in "bash", "ash", "ksh", "mksh":
         server.replace(shell, "#!/bin/sh\nexit 127\n")
     server.replace("sh", '#!/bin/sh\n[ "$1" != -o ] && exec /bin/sh "$@"\n')
-    done = run("--shell", line)
+    done = run("--always-output", "--shell", line)
     assert (done.returncode, done.stdout) == (0, b"http://host/\n"), done
     assert b"pipefail" in done.stderr and server.node.beats[-1][1] == done.stderr
 
