@@ -2,6 +2,30 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # variables are checked in the joined script
 # ---- run ----
 
+# A job may look for its own name with "pgrep -f", and skip its work if it finds another process. So the script starts
+# itself again, with its arguments in the environment. Each has a variable, because the kernel limits the size of one.
+hide_arguments() {
+        { [ -f "$0" ] && command -v "${BASH:-sh}" >/dev/null; } || return 0
+        beat_number=0
+        for beat_word; do
+                beat_number=$((beat_number + 1))
+                export "beat_argument_$beat_number=$beat_word"
+        done
+        exec "${BASH:-sh}" "$0" resume $#
+}
+
+# Sets beat_recall to the commands that restore the arguments, and remove them from the job's environment.
+recall_arguments() { # NUMBER
+        beat_number=0 beat_words='' beat_names=''
+        while [ $beat_number -lt "$1" ]; do
+                beat_number=$((beat_number + 1))
+                beat_words="$beat_words \"\$beat_argument_$beat_number\""
+                beat_names="$beat_names beat_argument_$beat_number"
+        done
+        beat_recall="set -- $beat_words; unset beat_recall $beat_names"
+        printf quptime-beat >/proc/$$/comm || true # ps would show "sh"
+} 2>/dev/null
+
 # After su, a job must still be able to open /dev/stderr. The directory keeps other processes out.
 make_work_files() {
         mkfifo -m 622 messages && mkfifo onward copy last status events alive intact && echo >pid
@@ -178,8 +202,8 @@ run_job() {
         beat_follower=$! beat_helpers=$!
         shielded relay_signals &
         beat_relay=$! beat_helpers="$beat_helpers $!"
-        start_witness inside "$@" 2>/dev/null
-        start_witness outside "$@" 2>/dev/null
+        start_witness inside 2>/dev/null
+        start_witness outside 2>/dev/null
         if [ "$beat_output" = never ]; then
                 start_job "$@" 7>&2 2>/dev/null
         else
@@ -215,7 +239,20 @@ run() {
         exit_like_job
 }
 
+# The shell replaces itself with a single command, also after cd, and that command then gets the signals. For any other
+# line the shell stays, so its arguments must not show the line to "pgrep -f".
+# shellcheck disable=SC2016
+hide_line() {
+        case ${beat_line#cd *&&} in
+        *[\;\&\|\<\>\("$beat_newline"]*)
+                export beat_hidden_line="$beat_line"
+                beat_line='eval "unset beat_hidden_line; $beat_hidden_line"'
+                ;;
+        esac
+}
+
 run_line() {
+        hide_line
         for beat_shell in bash sh ash ksh mksh; do
                 if "$beat_shell" -o pipefail -c : </dev/null >/dev/null 2>&1; then
                         run "$beat_shell" -o pipefail -c "$beat_line" # does not return

@@ -18,6 +18,11 @@ set_option() { # NAME VALUE
         esac
 }
 
+case ${1:-} in
+run) hide_arguments "$@" ;;
+resume) recall_arguments "${2:-0}" && eval "$beat_recall" ;; # only for the script itself
+esac
+
 beat_verb=${1:-} beat_url_file='' beat_line='' beat_output=failure beat_test='' beat_limit=''
 beat_ignore_file='' beat_state_dir=/run/quptime-beat beat_finder_dir=''
 case $beat_verb in

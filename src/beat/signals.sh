@@ -20,14 +20,13 @@ shielded() {
         "$@"
 }
 
-# The witness ends with its input. It leaves the foreground as in start_job. It shows the job's arguments, so that
-# "pkill -f" finds both or neither.
-start_witness() ( # POSITION JOB...
+# The witness ends with its input. It leaves the foreground as in start_job.
+start_witness() ( # POSITION
         exec >&7 <"$beat_dir/alive"
         beat_outer=$(exec sh -c 'echo $PPID') beat_position=$1
         # shellcheck disable=SC2016
         set -- sh -c 'for s in $2; do trap "echo $3 $s; again=1" $s; done; kill -s KILL $1
-                while again=; read -r s || [ "$again" ]; do :; done' witness "$beat_outer" "$beat_signals" "$@"
+                while again=; read -r s || [ "$again" ]; do :; done' witness "$beat_outer" "$beat_signals" "$beat_position"
         [ "$beat_position" = inside ] || set -- setsid "$@"
         "$@"
         exit

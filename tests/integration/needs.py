@@ -55,6 +55,7 @@ PACKAGES = {
     "nft": "nftables",
     "nginx": "nginx-light",
     "pgpool": "pgpool2",
+    "pgrep": "procps",
     "pkcheck": "polkitd",
     "promtool": "prometheus",
     "r2e": "rss2email",

@@ -198,6 +198,29 @@ def a_job_keeps_its_environment(server):
     assert server.run(job)[1] == subprocess.check_output(["sh", "-c", job], env=server.env, cwd=server.dir)
 
 
+def a_job_finds_only_itself(server):
+    need("pgrep")
+    name = "dump-" + server.dir.name
+    server.replace(name, f"#!/bin/sh\necho $$\n{shutil.which('pgrep')} -f {name} >found\ncat found\n")
+    urls = server.urls.rename(server.dir / f"{name}.url")
+    lines = name, f"cd . && {name}", f"{name} | cat", f"{name} && true", f"cd . && {name} 2>&1"
+    for job in (["--", name], *(["--shell", line] for line in lines)):
+        done = subprocess.run([*server.script, "run", "--url-file", urls, *job], env=server.env, cwd=server.dir,
+                              capture_output=True, timeout=TIMEOUT, check=True)
+        own, *found = done.stdout.split()
+        assert found == [own] and server.node.suffixes()[-1] == "0", (job, done)
+
+
+def a_job_keeps_its_arguments(server):
+    words = [b"", b"a  b", b"'\"\\$(exit)*", b"\n", bytes(range(1, 256)), b"x" * 100000, b"y" * 100000, b"--shell"]
+    done = subprocess.run([*server.script, "run", "--url-file", server.urls, "/usr/bin/printf", "%s\\0", *words],
+                          env=server.env, capture_output=True, timeout=TIMEOUT, check=True)
+    assert done.stdout.split(b"\0")[:-1] == words
+    done = subprocess.run([*server.script, "run", "--url-file", server.urls, "--shell", "env | cat"],
+                          env=server.env, capture_output=True, timeout=TIMEOUT, check=True)
+    assert b"beat_" not in done.stdout
+
+
 def a_job_does_not_wait_for_a_silent_node(server):
     server.node.answers.clear()
     process = server.start("echo started; read -r line; exit 4")
@@ -260,7 +283,8 @@ def a_signal_to_the_group_is_reported(server):
 
 def a_shell_may_forget_the_status_of_a_child(server):
     """As bash does if a signal arrives just as the child ends."""
-    server.script = [server.bin / "sh", "-c", 'wait() { command wait "$@"; return 255; }; . "$0"', SCRIPT]
+    server.replace("beat", 'wait() { command wait "$@"; return 255; }\n' + SCRIPT.read_text())
+    server.script[1] = server.bin / "beat"
     for status in 0, 3:
         assert server.run(f"exit {status}")[0] == status and server.node.suffixes()[-1] == str(status)
 
@@ -534,6 +558,7 @@ def with_server(case, shell):
 
 
 CASES = (a_job_is_reported, a_job_keeps_its_environment, a_job_does_not_wait_for_a_silent_node,
+         a_job_finds_only_itself, a_job_keeps_its_arguments,
          the_result_is_repeated_in_the_background, signals_reach_the_job_while_all_nodes_are_dead,
          a_signal_to_the_group_is_reported, output_may_be_huge_and_binary, output_keeps_its_order_and_its_errors,
          data_goes_to_the_job_untouched, a_failed_write_is_no_success,
