@@ -63,9 +63,6 @@ services:
     mem_limit: 512m
     networks: [browser] # apart from the public web server
     ports: ['127.0.0.1:9904:9904']
-    # The host cannot forward answers with this TTL, so the login answers no other host.
-    sysctls:
-      - net.ipv4.ip_default_ttl=1
     volumes: ['data:/data:ro', 'login:/login', 'spool:/var/tmp']
 
 networks:

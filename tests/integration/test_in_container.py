@@ -101,6 +101,14 @@ def test_the_server_knows_where_its_private_ports_are_published() -> None:
         assert f"{address}:{port}:{port}" in web["ports"]
 
 
+def test_an_override_needs_only_a_port_to_open_the_login() -> None:
+    """With a sysctl that limits the TTL, the login would not answer a phone."""
+    for name in "compose.yaml", "podman-compose.yaml":
+        assert "sysctls" not in yaml.safe_load((FOLDER / name).read_text())["services"].get("cockpit", {}), name
+    guide = (FOLDER.parents[1] / "docs/containers.md").read_text()
+    assert "```yaml\nservices:\n  cockpit:\n    ports: ['10.98.0.1:9904:9904']\n```" in guide
+
+
 def test_an_override_can_bring_any_health_check() -> None:
     """podman-compose merges no list with a string, and joins two lists into one command."""
     for name in "compose.yaml", "podman-compose.yaml":

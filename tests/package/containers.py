@@ -16,10 +16,9 @@ from test_http import get
 # The sections that have commands for Docker. A section with several blocks is listed once for each.
 SECTIONS = {
     "containers": ("Run a node", "The login", "Change the password", "Give the node its address", "Use the shell",
-                   "A proxy in a container", "A proxy in a container"),
+                   "A proxy in a container", "A proxy in a container", "Close the private ports"),
     "container-reference": ("A folder in place of the volume", "Turn the login off", "Import from Uptime Kuma",
-                            "An address that is missing at boot", "Allow only your VPN", "Apply a mounted file",
-                            "Try three nodes"),
+                            "An address that is missing at boot", "Apply a mounted file", "Try three nodes"),
     "maintenance": ("In a script with Docker",),
     "operations": ("Back up with Docker", "Back up with Docker", "Rehearse a restore", "Upgrade with Docker"),
     "recovery": ("Recover from a lost majority", "Restore a backup", "Restore a backup", "Reset a damaged node"),

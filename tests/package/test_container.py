@@ -562,8 +562,14 @@ def load_rules(script):
     shell(script.replace("/etc/", "./"))
 
 
-def load_rules_for_containers(vpn_interface):
-    load_rules(commands("Allow only your VPN").replace("wg0", vpn_interface).replace("10.98.0.1", ON_THE_LINK))
+def load_rules_for_containers(vpn_line_of=None):
+    """With the name of a page, adds that page's line for a VPN. The link then plays the VPN."""
+    rules = commands("Close the private ports")
+    if vpn_line_of:
+        allowing = re.search(r'(?m)^iifname "wg0".*', (ROOT / f"docs/{vpn_line_of}.md").read_text())[0]
+        allowing = allowing.replace("wg0", "lan").replace("10.98.0.1", ON_THE_LINK)
+        rules = re.sub(r"(?m)^.* drop$", rf"{allowing}\n\g<0>", rules, count=1)
+    load_rules(rules)
 
 
 def own_addresses():
@@ -577,13 +583,13 @@ def status_in_network(network, url):
     return int(output(ENGINE, "run", "--rm", "--network", network, "localhost/quptime", "python3", "-c", script))
 
 
-def test_the_private_ports_answer_no_other_host():
+def test_the_ports_without_a_password_answer_no_other_host():
     with started("Run a node"), host_on_the_link():
         wait_for_login()
         _, web, login = own_addresses()
-        public = {(ON_THE_LINK, 9902), (web, 9902)}  # the second shows that the route works
-        private = {(web, 9900), (web, 9903), (login, 9904), *((ON_THE_LINK, port) for port in (9900, 9903, 9904))}
-        assert reached_from_the_link("198.51.100.2", public | private) == public
+        reachable = {(ON_THE_LINK, 9902), (web, 9902), (login, 9904)}
+        private = {(web, 9900), (web, 9903), *((ON_THE_LINK, port) for port in (9900, 9903, 9904))}
+        assert reached_from_the_link("198.51.100.2", reachable | private) == reachable
 
         for network, address, place in (("container_default", web, "9900/metrics"), ("container_default", web, "9903/"),
                                         ("container_browser", login, "9904/ping")):
@@ -601,25 +607,26 @@ def test_one_line_opens_only_the_metrics():
         wait_for_login()
         with harness.in_namespace("lan"):
             wait_for("a scrape", lambda: "quptime_info" in get(f"http://{ON_THE_LINK}:9900/metrics")[1])
-        _, web, login = own_addresses()
-        assert not reached_from_the_link("198.51.100.2", {(web, 9903), (ON_THE_LINK, 9903), (login, 9904)})
+        web = own_addresses()[1]
+        assert not reached_from_the_link("198.51.100.2", {(web, 9903), (ON_THE_LINK, 9903), (ON_THE_LINK, 9904)})
         assert "closed" not in shell("docker logs quptime-web 2>&1")
 
         metrics = {(ON_THE_LINK, 9900), (web, 9900)}
-        load_rules_for_containers("wg0")
+        load_rules_for_containers()
         assert not reached_from_the_link("198.51.100.2", metrics)
-        load_rules_for_containers("lan")
+        load_rules_for_containers(vpn_line_of="container-reference")
         assert reached_from_the_link("198.51.100.2", metrics) == {(ON_THE_LINK, 9900)}
 
 
-def test_the_rules_of_the_manual_close_the_peer_port():
+def test_the_rules_of_the_manual_close_the_ports():
     with started("Run a node"), host_on_the_link():
         wait_for_login()
         peers, pages = (ON_THE_LINK, 9901), (ON_THE_LINK, 9902)
-        targets = {peers, pages, (own_addresses()[0], 9901)}
+        node, _, login = own_addresses()
+        targets = {peers, pages, (node, 9901), (login, 9904)}
         assert reached_from_the_link("198.51.100.2", targets) == targets
 
-        load_rules_for_containers("wg0")
+        load_rules_for_containers()
         assert reached_from_the_link("198.51.100.2", targets) == {peers, pages}
         load_rules(Page("docs/deployment.md").take("On the public internet")[0].text)
         assert reached_from_the_link("198.51.100.2", targets) == {pages}
@@ -629,7 +636,7 @@ def test_the_rules_of_the_manual_close_the_peer_port():
             assert get(url)[0] == 200, url
 
 
-def test_the_logs_name_what_a_published_port_lacks():
+def test_a_published_port_opens_the_login_but_not_the_metrics():
     """An override that only publishes the ports, as the manual of 1.8.0 said."""
     with started("Run a node"), host_on_the_link():
         pathlib.Path("compose.override.yaml").write_text(f"""services:
@@ -637,10 +644,10 @@ def test_the_logs_name_what_a_published_port_lacks():
           cockpit: {{ports: ['{ON_THE_LINK}:9904:9904']}}""")
         replace_containers()
         wait_for_login()
-        assert not reached_from_the_link("198.51.100.2", {(ON_THE_LINK, 9900), (ON_THE_LINK, 9904)})
+        assert not reached_from_the_link("198.51.100.2", {(ON_THE_LINK, 9900)})
         assert "QUPTIME_METRICS_ADDRESS=" in shell("docker logs quptime-web 2>&1")
-        line = re.search(r'the line "(.*?)"', shell("docker logs quptime-cockpit 2>&1"))[1]
-        assert f"    {line}\n" in example("Open it on your phone")
+        with harness.in_namespace("lan"):
+            assert get(f"http://{ON_THE_LINK}:9904/ping")[0] == 200
 
 
 def test_a_phone_on_a_further_address():
@@ -664,10 +671,9 @@ def test_a_phone_on_a_further_address():
         login = output(ENGINE, "exec", "quptime-cockpit", "hostname", "-i").split()[0]
         targets = {(address, 9904), (address, 9903), (WORLD, 9904), (login, 9904)}
         assert reached_from_the_link("198.51.100.2", targets) == {(address, 9904), (login, 9904)}
-        assert "closed" not in shell("docker logs quptime-cockpit 2>&1")
-        load_rules_for_containers("wg0")
+        load_rules_for_containers()
         assert not reached_from_the_link("198.51.100.2", targets)
-        load_rules_for_containers("lan")
+        load_rules_for_containers(vpn_line_of="containers")
         assert reached_from_the_link("198.51.100.2", targets) == {(address, 9904)}
         guards.log_in(LOGIN_URL, password)
 
