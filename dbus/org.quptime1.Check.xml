@@ -301,7 +301,8 @@
 
     <!--
       Alerts: The alerts that apply to this check. Each has name (s) and default (b). If default is true, the alert
-      applies only because it is a default alert.
+      applies only because it is a default alert. If none applies to the check of a node, these are the alerts
+      that stand in.
     -->
     <property name="Alerts" type="aa{sv}" access="read"/>
 

@@ -43,7 +43,6 @@ def test_the_offer_after_a_join_and_in_the_form() -> None:
 
 
 def test_growth_after_an_import() -> None:
-    unreported = "No alert is notified if one of these nodes fails"
     with Home() as home, page_of(home.up().alpha) as page:
         home.become_as_imported()
         page.go("nodes")
@@ -53,12 +52,8 @@ def test_growth_after_an_import() -> None:
         finish(page, "Probe them only from alpha")
         assert home.limited() == {name: ["alpha"] for name in [*PRIVATE, "media"]}
 
-        assert unreported in add(page, home.token_of(home.charlie), home.charlie.address, "charlie")
+        add(page, home.token_of(home.charlie), home.charlie.address, "charlie")
         finish(page, "Done")
-        page.sees(unreported, "[data-key=Nodes]")
-        page.click("Edit the alert")
-        page.submit("Save", default=True)
-        page.until("return !document.querySelector('[data-key=Nodes]').innerText.includes(text)", text=unreported)
 
         home.alpha.quctl("check", "add", "beat", "backup", "--every", "1d", "--new-token")
         page.go("checks/backup")

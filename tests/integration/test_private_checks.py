@@ -2,6 +2,7 @@
 """A node at home grows to three nodes. The rented hosts cannot reach its private targets."""
 
 import contextlib
+import json
 import os
 import subprocess
 
@@ -42,8 +43,10 @@ def test_growth_after_an_import() -> None:
         home.up().become_as_imported()
         answering(home.alpha, home.add_words(home.bravo, "bravo"), "y")
         assert home.limited() == {name: ["alpha"] for name in [*PRIVATE, "media"]}
-        added = home.alpha.quctl(*home.add_words(home.charlie, "charlie"))
-        assert "no alert is notified if one of 3 nodes fails" in added.stderr, added
+        home.alpha.quctl(*home.add_words(home.charlie, "charlie"))
+        home.alpha.quctl("check", "edit", "media", "--alerts", "ops")
+        charlie = json.loads(home.alpha.quctl("--json=short", "check", "show", "charlie").stdout)
+        assert charlie["alerts"] == [{"name": "ops", "default": False}], charlie
 
 
 def test_nothing_is_edited_without_an_answer() -> None:

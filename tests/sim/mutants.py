@@ -239,8 +239,8 @@ MUTANTS = {
         "alerts/rules.c", "down && !notice_may_be_known(down)", "false"),
     "DOWN to the default alerts alone": (
         "alerts/rules.c",
-        "!alert_applies(q->alert, q->check)",
-        "!alert_applies(q->alert, q->check) || !q->alert->is_default"),
+        "!holds_notifies(holds, q->alert, q->check)",
+        "!holds_notifies(holds, q->alert, q->check) || !q->alert->is_default"),
     "a DOWN that an edit dropped is forgotten": (
         "alerts/alerts.c", "if (!arrives)", "if (false)"),
     "every edit repeats a pending DOWN": (
@@ -822,7 +822,8 @@ MUTANTS = {
     "RECOVERED for a check that is no longer watched": (
         "alerts/rules.c", "return state == CHECK_UNKNOWN;", "return false;"),
     "RECOVERED although no DOWN follows": (
-        "alerts/rules.c", "return !alert_applies(alert, check) || on_duty == USEC_INFINITY;", "return false;"),
+        "alerts/rules.c", "return !holds_notifies(holds, alert, check) || on_duty == USEC_INFINITY;",
+        "return false;"),
     "RECOVERED of a past outage without votes": (
         "alerts/rules.c", "return on_duty;", "return 0;"),
     "the wait for the hours is time without a verdict": (
@@ -955,6 +956,18 @@ MUTANTS = {
         "history/present.c", "if (last_failure)", "if (false)"),
     "each slow vote is a reason": (
         "model/reason.c", "&& reason_measures_time(other)", "&& false"),
+    "a node has no stand-in": (
+        "alerts/holds.c", "if (!check_needs_stand_in(check, holds->alerts))", "if (true)"),
+    "each alert with a check stands in": (
+        "alerts/stand-ins.c", "reaches[i].n_checks == most", "reaches[i].n_checks > 0"),
+    "an alert without a check stands in": (
+        "alerts/stand-ins.c", "size_t most = 1;", "size_t most = 0;"),
+    "disabled checks choose the stand-in": (
+        "alerts/stand-ins.c", "if (check->disabled) continue;", ""),
+    "a check that suppresses gets a stand-in": (
+        "alerts/stand-ins.c", "(check->suppress_alert_ids && *check->suppress_alert_ids)", "false"),
+    "a stand-in gets the address": (
+        "alerts/gather.c", "stand_in_hide_address(alert, due->check, item);", ""),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

@@ -282,16 +282,6 @@ void warnings_show_of_new_page(Context *context) {
         context->changed_version = 0;
 }
 
-/* An import brings no default alert, and a join has no entry in ListWarnings(). */
-static void warn_of_unreported_nodes(const Document *document) {
-        g_autoptr(GPtrArray) warnings =
-                        warnings_find(document, /* before= */ NULL, (usec_t) g_get_real_time());
-
-        FOREACH (const ConfigWarning, warning, warnings)
-                if (warning->kind == WARNING_NO_NODE_ALERT)
-                        warn("%s; %s", warning->fact, warning->advice);
-}
-
 void warnings_show_of_growth(Context *context) {
         _cleanup_(document_freep) Document *document = NULL;
         const char *example = NULL;
@@ -299,7 +289,6 @@ void warnings_show_of_growth(Context *context) {
 
         if (draft_get_document(context, &document) != STATUS_DONE)
                 return;
-        warn_of_unreported_nodes(document);
         FOREACH (const Check, check, document->checks)
                 if (check_means_several_hosts(check, document->peers) && n++ == 0)
                         example = check->name;

@@ -8,7 +8,7 @@ import { manualLink } from "../ui/manual.js";
 import { callout } from "../ui/parts.js";
 import { copyable } from "./clipboard.js";
 import { openForm } from "./form.js";
-import { GETS_PASSWORDS, TWO_ARE_WEAKER, demand, unreportedNodesCallout } from "./node.js";
+import { GETS_PASSWORDS, TWO_ARE_WEAKER, demand } from "./node.js";
 import { offerPrivateChecks, privateChecksCallout } from "./private-checks.js";
 
 /** @type {Field[]} */
@@ -28,7 +28,6 @@ async function showAdded(name, becameOutboundOnly, isSecond) {
         becameOutboundOnly && el("p", {}, "This node is now outbound-only, because its address was on loopback. " +
             "It connects to the other nodes, and needs no open port."),
         isSecond && callout("notice", TWO_ARE_WEAKER),
-        await unreportedNodesCallout().catch(() => null), // the node is added in any case
     ]);
 }
 

@@ -16,23 +16,6 @@ export const TWO_ARE_WEAKER = "Two nodes are weaker than one, until the third is
 
 export const GETS_PASSWORDS = "The new node gets all your passwords. Add only a host that you control.";
 
-/**
- * An import brings no default alert. With fewer than three nodes, none can report another.
- * @param {(remedy: Nested<Remedy>) => Content} [buttonFor]
- */
-export async function unreportedNodesCallout(buttonFor) {
-    const [peers, alerts] = await Promise.all([list("ListPeers"), list("ListAlerts")]);
-    const alert = alerts.find(each => !each.disabled);
-    if (peers.length < 3 || !alert)
-        return null;
-    const checks = (await Promise.all(peers.map(peer => list("FindChecks", peer.node_id)))).flat();
-    const unreported = checks.filter(check => !check.disabled && check.alerts.length === 0);
-    return unreported.length > 0 && callout("notice",
-        `No alert is notified if one of these nodes fails: ${namesText(unreported)}. ` +
-            "Edit an alert, and tick \"For all checks\".",
-        buttonFor?.({ action: "edit-alert", subject: alert.name, field: "default" }));
-}
-
 /** @type {Field} */
 export const ADDRESS_FIELD = {
     name: "advertise", label: "Address", input: "line", example: "alpha.example.com:9901", required: true,

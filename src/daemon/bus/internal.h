@@ -40,6 +40,7 @@ struct Bus {
         uint32_t read_ahead;    /* a bit for each of them that a client has read with another value */
         GHashTable *alerts;     /* ID -> alert_summary() */
         GTree *backlog;         /* IDs of checks whose changed alerts or holds are not queued yet */
+        RecordDigest coverage;  /* of the checks and alerts, which decide the stand-ins */
         struct BeatServers *beat_servers;
         Health *health;
         sd_event_source *health_timer;

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "alerts/incidents.h"
+#include "alerts/stand-ins.h"
 #include "api/json.h"
 #include "base/names.h"
 #include "base/text.h"
@@ -66,7 +67,8 @@ static bool names_alert(char *const *strv, const Alert *alert) {
 }
 
 static GPtrArray *notified_alerts(Bus *bus, const Check *check) {
-        g_autoptr(GPtrArray) effective = effective_alerts(check, snapshot_list(bus->snapshot, RECORD_ALERT));
+        g_autoptr(GPtrArray) effective = alerts_or_stand_ins(
+                        snapshot_value(bus->snapshot), check, snapshot_list(bus->snapshot, RECORD_ALERT));
         GPtrArray *list = object_list_new(&notified_alert_type);
 
         for (unsigned i = 0; i < effective->len; i++) {

@@ -6,6 +6,7 @@
 
 #include <assert.h>
 
+#include "alerts/stand-ins.h"
 #include "base/list.h"
 #include "bus/internal.h"
 #include "bus/objects.h"
@@ -122,6 +123,22 @@ static const Alert *find_alert(Bus *bus, const char *id) {
         return value_object(snapshot_value(bus->snapshot), RECORD_ALERT, id);
 }
 
+/* The edit of any check or alert can change the stand-ins. */
+static void note_checks_with_stand_ins(Bus *bus) {
+        const Value *value = snapshot_value(bus->snapshot);
+        const RecordDigest coverage =
+                        value_hash_of(value, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_ALERT));
+        size_t n;
+        Record *const *checks = value_index(value, RECORD_CHECK, VALUE_NODE_CHECKS, &n);
+
+        if (memcmp(&coverage, &bus->coverage, sizeof coverage) == 0)
+                return;
+        bus->coverage = coverage;
+        for (size_t i = 0; i < n; i++)
+                if (check_needs_stand_in(checks[i]->object, snapshot_list(bus->snapshot, RECORD_ALERT)))
+                        g_tree_insert(bus->backlog, g_strdup(checks[i]->id), NULL);
+}
+
 /* ---- the observer ---- */
 
 void bus_signal_node(Bus *bus) {
@@ -142,6 +159,7 @@ static void on_node_changed(void *userdata) {
 }
 
 static void on_committed(void *userdata) {
+        note_checks_with_stand_ins(userdata);
         bus_schedule(userdata); /* for snapshot_drop_outdated() */
 }
 

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "delivery/failed-tests.h"
@@ -150,13 +151,13 @@ void test_messages_sent(TestMessages *tests, const CoreEffect *effect) {
 
 /* ---- a request ---- */
 
-/* All alerts that apply to the check; or, without one, the alert. */
+/* All alerts that are notified of the check; or, without one, the alert. */
 static GPtrArray *find_alerts(const Value *value, const Check *check, const Alert *alert) {
         g_autoptr(GPtrArray) alerts = NULL;
 
         if (check) {
                 alerts = value_in_order(value, RECORD_ALERT);
-                return effective_alerts(check, alerts);
+                return alerts_or_stand_ins(value, check, alerts);
         }
         alerts = g_ptr_array_new();
         if (alert)

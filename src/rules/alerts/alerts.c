@@ -5,6 +5,7 @@
 
 #include "alerts/incidents.h"
 #include "alerts/replaced.h"
+#include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/draft.h"
@@ -226,6 +227,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         if (!notice)
                 return NULL;
         check_name_nodes(value, check, notice->items->pdata[0]);
+        stand_in_hide_address(alert, check, notice->items->pdata[0]);
         notice_set_link(notice, value);
         /* The ID must not collide with a real notification of the check. */
         g_free(notice->id);

@@ -10,7 +10,8 @@
 static bool is_accounted_for(Holds *holds, const Alert *alert, const char *node_id) {
         const Check *node = value_object(holds->value, RECORD_CHECK, node_id);
 
-        return node && (alert_applies(alert, node) || holds_period(holds, node, holds->timing->grace));
+        return node &&
+               (holds_notifies(holds, alert, node) || holds_period(holds, node, holds->timing->grace));
 }
 
 /* A node that has just returned needs a moment for its first probes, so its outage still explains. */

@@ -7,6 +7,7 @@
 #include "alerts/alerts.h"
 #include "alerts/ladder.h"
 #include "alerts/missed-beats.h"
+#include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/voters.h"
@@ -29,7 +30,7 @@ static void fill_check(Explanation *e, const ExplanationSources *from) {
         e->target = check_target_masked(check);
         e->disabled = check->disabled;
         e->description = g_strdup(check->description);
-        effective = effective_alerts(check, alerts);
+        effective = alerts_or_stand_ins(from->value, check, alerts);
         for (guint i = 0; i < effective->len; i++)
                 g_strv_builder_add(names, ((const Alert *) g_ptr_array_index(effective, i))->name);
         e->alerts = g_strv_builder_end(names);

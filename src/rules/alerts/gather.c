@@ -8,6 +8,7 @@
 #include "alerts/instability.h"
 #include "alerts/items.h"
 #include "alerts/open-notes.h"
+#include "alerts/stand-ins.h"
 #include "alerts/unmonitored.h"
 #include "alerts/waits.h"
 #include "base/limits.h"
@@ -286,6 +287,7 @@ static NoticeItem *take(Holds *holds, const Alert *alert, const Due *due, const 
         item = items_send(
                         holds, draft_edit(draft, due->record), due->check, alert, sent, due->event, notice);
         update_reason(holds, due, view, item);
+        stand_in_hide_address(alert, due->check, item);
         if (due->check && sent->knows && (due->event == NOTICE_DOWN || due->event == NOTICE_REMINDER))
                 further_failure_tell(holds, due->check, sent, item);
         update_quote(holds, due, item);

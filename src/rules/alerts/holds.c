@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/holds.h"
 
+#include "alerts/stand-ins.h"
 #include "base/text.h"
 #include "cluster/hosts.h"
 #include "cluster/silent.h"
@@ -89,6 +90,7 @@ Holds *holds_free(Holds *holds) {
 
         g_ptr_array_unref(holds->alerts);
         g_ptr_array_unref(holds->alerts_of_listed);
+        g_clear_pointer(&holds->stand_ins, g_ptr_array_unref);
         g_ptr_array_unref(holds->periods);
         g_hash_table_unref(holds->period_by_check);
         g_hash_table_unref(holds->period_by_tag);
@@ -187,13 +189,33 @@ bool down_may_wait(const Check *check, const Alert *alert) {
         return down_delay(check, alert) > 0 || text_is_set(alert->hours);
 }
 
+const GPtrArray *holds_stand_ins(Holds *holds, const Check *check) {
+        if (!check_needs_stand_in(check, holds->alerts))
+                return NULL;
+        if (!holds->stand_ins)
+                holds->stand_ins = stand_ins_find(holds->value, holds->alerts);
+        return holds->stand_ins;
+}
+
+bool holds_notifies(Holds *holds, const Alert *alert, const Check *check) {
+        const GPtrArray *stand_ins;
+
+        if (alert_applies(alert, check))
+                return true;
+        stand_ins = holds_stand_ins(holds, check);
+        FOREACH (const Alert, stand_in, stand_ins)
+                if (stand_in == alert)
+                        return true;
+        return false;
+}
+
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
         if (holds->listed == check)
                 return holds->alerts_of_listed;
         holds->listed = check;
         g_ptr_array_set_size(holds->alerts_of_listed, 0);
         FOREACH (Alert, alert, holds->alerts)
-                if (alert_applies(alert, check))
+                if (holds_notifies(holds, alert, check))
                         g_ptr_array_add(holds->alerts_of_listed, alert);
         return holds->alerts_of_listed;
 }
@@ -207,7 +229,7 @@ static bool can_hold(Holds *holds, const Check *dependency, const Check *check, 
         const Incident *incident = value_incident(holds->value, check->id);
         const GPtrArray *others;
 
-        if (alert_applies(alert, dependency))
+        if (holds_notifies(holds, alert, dependency))
                 return true;
         others = alert->after_usec > 0 && incident && incident->phase == INCIDENT_OPEN
                                  ? holds_alerts_of(holds, check)
@@ -215,7 +237,7 @@ static bool can_hold(Holds *holds, const Check *dependency, const Check *check, 
         FOREACH (const Alert, other, others) {
                 const IncidentAlert *sent = incident_find_alert(incident, other->id);
 
-                if (!(sent && sent->knows) && alert_applies(other, dependency) &&
+                if (!(sent && sent->knows) && holds_notifies(holds, other, dependency) &&
                                 holds_is_earlier_level(holds, check, other, alert))
                         return true;
         }
@@ -223,7 +245,7 @@ static bool can_hold(Holds *holds, const Check *dependency, const Check *check, 
 }
 
 /* Whether one of the check's alerts was sent DOWN in the latest incident of the dependency. */
-static bool is_reported(const Holds *holds, const Check *dependency, const Check *check) {
+static bool is_reported(Holds *holds, const Check *dependency, const Check *check) {
         const Incident *incident = value_incident(holds->value, dependency->id);
 
         if (!incident)
@@ -231,7 +253,7 @@ static bool is_reported(const Holds *holds, const Check *dependency, const Check
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
 
-                if ((sent->knows || sent->again) && alert && alert_applies(alert, check))
+                if ((sent->knows || sent->again) && alert && holds_notifies(holds, alert, check))
                         return true;
         }
         return false;

@@ -84,6 +84,7 @@ typedef struct Holds {
         Precedence *precedence;
         const Check *listed; /* the last argument of holds_alerts_of() */
         GPtrArray *alerts_of_listed;
+        GPtrArray *stand_ins; /* of Alert; NULL: no check has needed them yet */
 } Holds;
 
 /* The arguments are borrowed. Use one Holds for many checks. If master is NULL, the answers follow from the
@@ -127,7 +128,11 @@ bool holds_is_off_duty(Holds *holds, const Alert *alert);
 /* The longer of the two delays. alert may be NULL. */
 usec_t down_delay(const Check *check, const Alert *alert);
 bool down_may_wait(const Check *check, const Alert *alert); /* for a delay, or for its hours */
-/* Of Alert: those that apply to the check. Borrowed until a call for another check. */
+/* Of Alert: the stand-ins for the check, or NULL if it needs none. See alerts/stand-ins.h. */
+const GPtrArray *holds_stand_ins(Holds *holds, const Check *check);
+/* Whether the alert applies to the check, or stands in for it. The rules make no difference. */
+bool holds_notifies(Holds *holds, const Alert *alert, const Check *check);
+/* Of Alert: all of these. Borrowed until a call for another check. */
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check);
 /* Whether `one` is on duty, and comes before `other` on the check's ladder. */
 bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, const Alert *other);

@@ -10,6 +10,7 @@
 #include "alerts/replaced.h"
 #include "alerts/rules.h"
 #include "alerts/silence.h"
+#include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/voters.h"
@@ -206,13 +207,14 @@ static bool continues(const Value *value, const Incident *incident, const RuleTi
 
 /* A user who has seen the recovery no longer looks after the check, so a ladder must be free to climb. */
 static bool hides_next_outage(const Value *value, const Incident *incident, const Check *check) {
-        size_t n;
-        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+        g_autoptr(GPtrArray) all = NULL, alerts = NULL;
 
         if (incident->ack_until == 0 || awaits_recovered(value, incident))
                 return false;
-        for (size_t i = 0; i < n; i++)
-                if (alert_applies(alerts[i]->object, check) && down_may_wait(check, alerts[i]->object))
+        all = value_in_order(value, RECORD_ALERT);
+        alerts = alerts_or_stand_ins(value, check, all);
+        FOREACH (const Alert, alert, alerts)
+                if (down_may_wait(check, alert))
                         return true;
         return false;
 }

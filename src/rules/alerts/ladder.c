@@ -2,6 +2,7 @@
 #include "alerts/ladder.h"
 
 #include "alerts/incidents.h"
+#include "alerts/stand-ins.h"
 #include "base/text.h"
 #include "delivery/notices.h"
 
@@ -94,7 +95,7 @@ static int compare_steps(gconstpointer p, gconstpointer q) {
 }
 
 GPtrArray *ladder_new(Holds *holds, const Check *check) {
-        g_autoptr(GPtrArray) alerts = effective_alerts(check, holds->alerts);
+        g_autoptr(GPtrArray) alerts = alerts_or_stand_ins(holds->value, check, holds->alerts);
         GPtrArray *steps;
 
         if (!has_ladder(holds, check, alerts))
@@ -145,7 +146,7 @@ bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
                 RuleResult next;
                 bool is_immediate;
 
-                if (!alert_applies(alert, check))
+                if (!holds_notifies(holds, alert, check))
                         continue;
                 next = forecast(holds, check, alert);
                 is_immediate = next.at > 0 && next.at <= incident->transition->when;
@@ -196,7 +197,7 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
         FOREACH (const Alert, alert, holds->alerts) {
                 RuleResult next;
 
-                if (!alert_applies(alert, check))
+                if (!holds_notifies(holds, alert, check))
                         continue;
                 shown.no_alert = false;
                 next = forecast(holds, check, alert);

@@ -26,6 +26,7 @@ room_sources = files(
         'rests.c',
         'rules.c',
         'silence.c',
+        'stand-ins.c',
         'taken-warnings.c',
         'together.c',
         'unmonitored.c',

@@ -329,8 +329,13 @@ static bool may_conflict(Pass *pass, const Check *check) {
         return is_before(pass, pass->now + AGAIN_USEC);
 }
 
-/* The indexes only narrow the search. The rules ask alert_applies(). */
+/* The indexes only narrow the search. The rules ask holds_notifies(). */
 static void collect_for_others(Pass *pass, const Record *record, const Check *check) {
+        const GPtrArray *stand_ins = check ? holds_stand_ins(pass->holds, check) : NULL;
+
+        FOREACH (const Alert, alert, stand_ins)
+                collect_for_alert(pass, record, check, g_hash_table_lookup(pass->by_id, alert->id),
+                                /* sent= */ NULL);
         FOREACH (Batch, batch, pass->defaults)
                 collect_for_alert(pass, record, check, batch, /* sent= */ NULL);
         if (!check)

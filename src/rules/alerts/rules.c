@@ -256,7 +256,7 @@ static RuleOutcome decide_open(Holds *holds, const Question *q, RuleResult *deta
                 /* In stored format 0, a check that is disabled keeps its outage. */
                 if (!q->check || q->check->disabled)
                         return OUTCOME_CHECK_NOT_WATCHED;
-                if (!alert_applies(q->alert, q->check))
+                if (!holds_notifies(holds, q->alert, q->check))
                         return OUTCOME_ALERT_DOES_NOT_APPLY;
         }
 
@@ -341,8 +341,8 @@ bool rules_recovery_needs_votes(Holds *holds, const Incident *incident, const Ch
         return held_until(holds, incident, check, /* alert= */ NULL, /* sent= */ NULL) > 0;
 }
 
-static RuleOutcome decide_late_down(const Check *check, const Alert *alert) {
-        if (alert->disabled || (check && !alert_applies(alert, check)))
+static RuleOutcome decide_late_down(Holds *holds, const Check *check, const Alert *alert) {
+        if (alert->disabled || (check && !holds_notifies(holds, alert, check)))
                 return OUTCOME_LATE_DOWN_UNWANTED;
         return OUTCOME_LATE_DOWN;
 }
@@ -357,7 +357,8 @@ static bool is_recovery_outdated(
         if (!is_past_outage(incident) || (on_duty <= up && holds->now < usec_add(up, LATE_USEC)))
                 return false;
         if (state == CHECK_DOWN)
-                return !alert_applies(alert, check) || on_duty == USEC_INFINITY; /* no DOWN follows */
+                return !holds_notifies(holds, alert, check) ||
+                       on_duty == USEC_INFINITY; /* no DOWN follows */
         return state == CHECK_UNKNOWN;
 }
 
@@ -400,7 +401,7 @@ static RuleOutcome decide_ended(Holds *holds, const Question *q, RuleResult *det
         const Notice *down;
 
         if (q->sent && incident_needs_late_down(q->incident, q->sent))
-                return decide_late_down(q->check, q->alert);
+                return decide_late_down(holds, q->check, q->alert);
         if (!q->sent || !q->sent->knows)
                 return OUTCOME_NO_END_NEEDED;
         if (q->incident->is_inherited)

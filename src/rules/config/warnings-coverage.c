@@ -177,13 +177,6 @@ static bool awaits_its_tags(const Survey *survey, const Alert *alert) {
         return alert->tags && *alert->tags;
 }
 
-static const Alert *first_enabled_alert(const Document *document) {
-        FOREACH (const Alert, alert, document->alerts)
-                if (!alert->disabled)
-                        return alert;
-        return NULL;
-}
-
 static void report_uncovered_hours(Survey *survey, size_t n_checks, const char *example) {
         ConfigWarning *warning = survey_report(survey, WARNING_UNCOVERED_HOURS, NULL, NULL,
                         "all alerts have hours, so at other times no outage is reported for %zu %s %s",
@@ -254,48 +247,6 @@ void survey_coverage(Survey *survey) {
                         survey_report(survey, WARNING_UNUSED_ALERT, "alert", alert->name,
                                         "alert %s applies to no check", alert->name);
         survey_size(survey, n_pairs);
-}
-
-/* ---- nodes ---- */
-
-static bool lacks_alert(const Document *document, const Check *check) {
-        FOREACH (const Alert, alert, document->alerts)
-                if (alert_applies(alert, check))
-                        return false;
-        return !check->disabled;
-}
-
-/* In a cluster of two, a dead node causes NO QUORUM, which needs no default alert. Without any alert, the
- * checks have their own warning. */
-void survey_node_alerts(Survey *survey) {
-        const Document *document = survey->document;
-        g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
-        const Check unedited = { .type = CHECK_NODE };
-        const Alert *alert = first_enabled_alert(document);
-        const char *example = NULL;
-        ConfigWarning *warning = NULL;
-        size_t n = 0;
-
-        if (list_length(document->peers) < 3 || !document->checks || !alert)
-                return;
-        FOREACH (Check, check, document->checks)
-                if (check->type == CHECK_NODE && check->id)
-                        (void) g_hash_table_insert(entries, check->id, check);
-        FOREACH (const Peer, peer, document->peers) {
-                const Check *entry = g_hash_table_lookup(entries, peer->node_id ?: "");
-
-                if (text_is_set(peer->name) && lacks_alert(document, entry ?: &unedited) &&
-                                survey_is_new(survey, WARNING_NO_NODE_ALERT, peer->node_id, NULL) &&
-                                n++ == 0)
-                        example = peer->name;
-        }
-        if (n == 1)
-                warning = survey_report(survey, WARNING_NO_NODE_ALERT, NULL, NULL,
-                                "no alert is notified if node %s fails", example);
-        else if (n > 1)
-                warning = survey_report(survey, WARNING_NO_NODE_ALERT, NULL, NULL,
-                                "no alert is notified if one of %zu nodes fails", n);
-        warning_set_remedy(warning, remedy_of_edit(REMEDY_EDIT_ALERT, alert->name, "default", "true"));
 }
 
 /* ---- windows ---- */

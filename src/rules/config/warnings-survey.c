@@ -24,10 +24,6 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
         [WARNING_NO_ALERT] = { .field = "alert_ids", .topic = "checks", .advice = ATTACH_ADVICE },
         [WARNING_NO_ALERT_AT_ALL] = { .topic = "checks",
                         .advice = "run \"quctl alert add\" with --default" },
-        [WARNING_NO_NODE_ALERT] = { .field = "alert_ids",
-                        .topic = "node alerts",
-                        .advice = "run \"quctl alert default ALERT on\" or \"quctl check edit NODE --alerts "
-                                  "ALERT\"" },
         [WARNING_UNUSED_ALERT] = { .field = "default",
                         .value = "true",
                         .topic = "unused alert",

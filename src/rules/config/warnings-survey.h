@@ -74,7 +74,6 @@ void survey_nodes(Survey *survey, WarningKind kind, const char *id, const char *
 
 /* warnings-coverage.c: outages that no alert would report */
 void survey_coverage(Survey *survey);
-void survey_node_alerts(Survey *survey);
 void survey_windows(Survey *survey);
 void survey_pages(Survey *survey);
 

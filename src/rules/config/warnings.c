@@ -28,7 +28,6 @@ static void survey_document(Survey *survey, const Document *document) {
         survey->selected = selected;
         if (document->checks && document->alerts)
                 survey_coverage(survey);
-        survey_node_alerts(survey);
         survey_checks(survey);
         survey_private_targets(survey);
         survey_alerts(survey);

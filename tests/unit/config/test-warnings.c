@@ -207,21 +207,6 @@ static void test_nodes(void) {
                         "check web names node bravo, which is not in the cluster");
 }
 
-#define TWO_PEERS "peers: [{node_id: n1, name: alpha}, {node_id: n2, name: bravo}"
-#define THREE_PEERS TWO_PEERS ", {node_id: n3, name: charlie}]\n"
-#define NODE(id, name, fields) "}, {id: " id ", name: " name ", type: node, " fields
-
-static void test_node_alerts(void) {
-        assert_warnings(THREE_PEERS TAGGED("", "[shop]"), "no alert is notified if one of 3 nodes fails");
-        assert_warnings(THREE_PEERS TAGGED(NODE("n1", "alpha", "tags: [shop]")
-                                                           NODE("n2", "bravo", "disabled: true"),
-                                        "[shop]"),
-                        "no alert is notified if node charlie fails");
-        assert_warnings(THREE_PEERS "checks: []\nalerts: [" OPS "}]", "");
-        assert_warnings(THREE_PEERS "checks: []\nalerts: []", "");
-        assert_warnings(TWO_PEERS "]\n" TAGGED("", "[shop]"), "");
-}
-
 static void test_checks(void) {
         static const char never[] = "check job expects no beat within the next 5 years";
 
@@ -459,7 +444,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/warnings/range-of-hours", test_range_of_hours);
         g_test_add_func("/warnings/star-key", test_star_key);
         g_test_add_func("/warnings/nodes", test_nodes);
-        g_test_add_func("/warnings/node-alerts", test_node_alerts);
         g_test_add_func("/warnings/checks", test_checks);
         g_test_add_func("/warnings/only-a-new-schedule-is-refused", test_only_a_new_schedule_is_refused);
         g_test_add_func("/warnings/windows", test_windows);

@@ -17,6 +17,7 @@ unit_tests += [
         ['core-mails', files('test-mails.c'), cluster_dep],
         ['core-large-change', files('test-large-change.c'), cluster_dep],
         ['core-last-evidence', files('test-last-evidence.c'), cluster_dep],
+        ['core-stand-ins', files('test-stand-ins.c'), cluster_dep],
         ['core-level', files('test-level.c'), cluster_dep],
         ['core-lines', files('test-lines.c'), cluster_dep],
         ['core-look-again', files('test-look-again.c'), cluster_dep],
