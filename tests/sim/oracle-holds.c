@@ -8,10 +8,43 @@ static bool names(char **references, const Alert *alert) {
         return strv_has(references, alert->id) || strv_has(references, alert->name);
 }
 
-bool oracle_applies(const Alert *alert, const Check *check) {
+static bool is_chosen(const Alert *alert, const Check *check) {
         if (alert->disabled || names(check->suppress_alert_ids, alert))
                 return false;
         return alert->is_default || names(check->alert_ids, alert) || strv_overlap(alert->tags, check->tags);
+}
+
+static size_t count_enabled_checks(const Value *value, const Alert *alert) {
+        size_t n, n_chosen = 0;
+        Record *const *checks = value_slice(value, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = checks[i]->object;
+
+                n_chosen += !check->disabled && is_chosen(alert, check);
+        }
+        return n_chosen;
+}
+
+/* For a node without an alert, if no other alert has more checks. */
+static bool stands_in(const Value *value, const Alert *alert, const Check *check) {
+        size_t n, n_own;
+        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+
+        if (check->type != CHECK_NODE || (check->suppress_alert_ids && *check->suppress_alert_ids))
+                return false;
+        for (size_t i = 0; i < n; i++)
+                if (is_chosen(alerts[i]->object, check))
+                        return false;
+        n_own = count_enabled_checks(value, alert);
+        for (size_t i = 0; i < n; i++)
+                if (count_enabled_checks(value, alerts[i]->object) > n_own)
+                        return false;
+        return n_own > 0;
+}
+
+bool oracle_applies(const Value *value, const Alert *alert, const Check *check) {
+        return is_chosen(alert, check) || stands_in(value, alert, check);
 }
 
 bool oracle_may_be_held(const Value *value, const Check *check) {
@@ -69,7 +102,8 @@ static bool was_reported(const Moment *at, const CheckStatus *status, const Chec
         for (size_t i = 0; incident && i < n; i++) {
                 const IncidentAlert *sent = incident_find_alert(incident, alerts[i]->id);
 
-                if (sent && (sent->knows || sent->again) && oracle_applies(alerts[i]->object, check))
+                if (sent && (sent->knows || sent->again) &&
+                                oracle_applies(at->value, alerts[i]->object, check))
                         return true;
         }
         return false;
@@ -122,7 +156,7 @@ static const char *hold_of_dependencies(
                                                 moment_is_within(at, status->since, until_steady)))
                         return "a window covers a dependency";
                 if (status &&
-                                (oracle_applies(alert, other) ||
+                                (oracle_applies(at->value, alert, other) ||
                                                 (at->verdict && moment_has_earlier_level(
                                                                                 at, held, alert, other))) &&
                                 moment_is_within(at, since, at->rules->behind) &&
@@ -134,7 +168,7 @@ static const char *hold_of_dependencies(
 }
 
 const char *moment_hold(const Moment *at, const Check *check, const Alert *alert, usec_t since) {
-        if (!check || !oracle_applies(alert, check))
+        if (!check || !oracle_applies(at->value, alert, check))
                 return "the alert does not apply to the check";
         if (moment_in_window(at, check, after_window(at)))
                 return "a window covers the check";

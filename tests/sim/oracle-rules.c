@@ -284,7 +284,7 @@ static const char *against_end(Sim *sim, const Moment *at, const Outage *outage,
                 return "the check is still watched";
         if (event == NOTICE_RECOVERED && outage->is_unconfirmed)
                 return "it had to wait, and no node can confirm it any more";
-        if (next && oracle_applies(alert, check) &&
+        if (next && oracle_applies(at->value, alert, check) &&
                         surely_waits(at, next, pair_of(next, alert->id), check, alert))
                 return "the check is down again, and that DOWN waits";
         if (!has_recovered(at, outage, pair, check, alert))
@@ -438,7 +438,7 @@ static bool must_end_acknowledgement(const Value *value, const Outage *outage) {
 
                 if ((pair->knows || pair->may_be_late) && !has_hours(value, pair))
                         return false;
-                is_delayed |= alert && delay_of(check, alert) > 0 && oracle_applies(alert, check);
+                is_delayed |= alert && delay_of(check, alert) > 0 && oracle_applies(value, alert, check);
         }
         return is_delayed;
 }
@@ -530,7 +530,7 @@ static void follow_queues(Sim *sim, Outage *outage, const Value *after) {
                                 oracle_is_queue_long(sim, after, alert, /* for_warning= */ false))
                         pair->may_be_late = true;
                 if (alert->disabled || alert->hours_for_usec > 0 ||
-                                (check && !oracle_applies(alert, check)) ||
+                                (check && !oracle_applies(after, alert, check)) ||
                                 (outage->phase == OUTAGE_DOWN &&
                                                 (may_wait(sim, &at, outage, pair, check, alert) ||
                                                                 is_acknowledged(&at, outage, pair, check,
@@ -692,7 +692,7 @@ static const char *find_due(const Moment *at, const Outage *outage, const Pair *
                                                        !lacks_votes(at, outage, pair, check, alert, boottime)
                                        ? "the end"
                                        : NULL;
-        if (!oracle_applies(alert, check))
+        if (!oracle_applies(at->value, alert, check))
                 return NULL;
         if (lacks_down(pair))
                 return moment_hold(at, check, alert, outage->since) ? NULL : "DOWN";
@@ -757,7 +757,7 @@ static bool is_still_planned(
 static DelayState delay_state(const Sim *sim, const Moment *at, const Moment *surely, const Outage *outage,
                 const Pair *pair, const Check *check, const Alert *alert) {
         if (outage->phase != OUTAGE_DOWN || delay_for(at, pair, check, alert) == 0 ||
-                        !oracle_applies(alert, check))
+                        !oracle_applies(at->value, alert, check))
                 return DELAY_UNSURE;
         if (outage->is_blind || is_acknowledged(at, outage, pair, check, alert, /* surely= */ false))
                 return DELAY_UNSURE;
@@ -779,7 +779,7 @@ usec_t oracle_patience(const Sim *sim, const Alert *alert) {
 bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id) {
         const Check *check = value_object(sim->oracle->newest, RECORD_CHECK, check_id);
         const Alert *alert = value_object(sim->oracle->newest, RECORD_ALERT, alert_id);
-        const bool is_on_ladder = check && alert && oracle_applies(alert, check);
+        const bool is_on_ladder = check && alert && oracle_applies(sim->oracle->newest, alert, check);
 
         FOREACH (Outage, outage, sim->oracle->outages) {
                 bool is_recent = WALL_USEC + sim->now < outage->up_at + sim->rules.grace + sim->skew;
@@ -815,7 +815,7 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
                 const char *due = find_due(&at, outage, pair, check, alert, sim_clock(sim, master));
 
                 if (outage->phase == OUTAGE_DOWN && !pair->knows && sim->skew == 0 &&
-                                oracle_applies(alert, check) &&
+                                oracle_applies(at.value, alert, check) &&
                                 moment_hold(&surely, check, alert, outage->since))
                         pair->held += passed;
                 delay_watch(&pair->delay, delay_state(sim, &at, &surely, outage, pair, check, alert),
@@ -871,7 +871,7 @@ char *outages_why_not_reported(Sim *sim) {
                 FOREACH (const Alert, alert, alerts)
                         if (outage->phase == OUTAGE_DOWN && lacks_down(pair_of(outage, alert->id)) &&
                                         !pair_of(outage, alert->id)->waits_for_good &&
-                                        oracle_applies(alert,
+                                        oracle_applies(value, alert,
                                                         value_object(value, RECORD_CHECK, outage->check_id)))
                                 return g_strdup_printf("%s is never reported to %s", outage->id, alert->id);
         return NULL;

@@ -47,8 +47,9 @@ bool moment_has_earlier_level(
         for (size_t i = 0; i < n; i++) {
                 const Alert *other = records[i]->object;
 
-                if (delay_of(check, other) < delay_of(check, alert) && oracle_applies(other, check) &&
-                                oracle_applies(other, also_of) && !moment_is_off_duty(at, other))
+                if (delay_of(check, other) < delay_of(check, alert) &&
+                                oracle_applies(at->value, other, check) &&
+                                oracle_applies(at->value, other, also_of) && !moment_is_off_duty(at, other))
                         return true;
         }
         return false;

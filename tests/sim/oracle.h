@@ -174,7 +174,7 @@ bool delay_may_run(const Delay *delay, const Sim *sim, usec_t time_down, usec_t 
 void delay_watch(Delay *delay, DelayState state, usec_t passed);
 
 /* oracle-holds.c */
-bool oracle_applies(const Alert *alert, const Check *check);
+bool oracle_applies(const Value *value, const Alert *alert, const Check *check); /* or stands in */
 bool oracle_may_be_held(const Value *value, const Check *check); /* by a window or a dependency, ever */
 Moment moment_now(const Sim *sim, const SimNode *master);
 bool moment_is_within(const Moment *at, usec_t since, usec_t span);
