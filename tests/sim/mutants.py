@@ -968,6 +968,16 @@ MUTANTS = {
         "alerts/stand-ins.c", "(check->suppress_alert_ids && *check->suppress_alert_ids)", "false"),
     "a stand-in gets the address": (
         "alerts/gather.c", "stand_in_hide_address(alert, due->check, item);", ""),
+    "the heartbeat continues without alerts": (
+        "core/heartbeat-url.c", "if (core_heartbeat_is_stopped(core, now.realtime))", "if (false)"),
+    "the heartbeat stops at the first retry": (
+        "alerts/alerts.c", "notice->created <= since &&", ""),
+    "the heartbeat needs an enabled alert": (
+        "alerts/alerts.c", "return n_enabled > 0;", "return true;"),
+    "a rejected message stops the heartbeat": (
+        "alerts/alerts.c", "recipient->state == DELIVERY_OWED && has_failed(", "has_failed("),
+    "a message about an alert stops the heartbeat": (
+        "alerts/alerts.c", "return !notice_is_only_about_alerts(notice);", "return true;"),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

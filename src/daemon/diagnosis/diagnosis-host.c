@@ -320,7 +320,11 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
                 finding_add(findings, "cluster", GRADE_WARN, "quctl init", "this node is not initialized");
                 return;
         }
-        if (core_heartbeat_problem(local->core))
+        if (core_heartbeat_is_stopped(local->core, local_time(local)))
+                finding_add(findings, "heartbeat", GRADE_FAIL,
+                                "repair one of the alerts; the calls then resume",
+                                "the calls of heartbeat_url have stopped, because every alert is failing");
+        else if (core_heartbeat_problem(local->core))
                 finding_add(findings, "heartbeat", GRADE_FAIL,
                                 finding_change(local, "check the service, or correct the URL with \"quctl "
                                                       "cluster edit --heartbeat-url-file -\""),

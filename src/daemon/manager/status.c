@@ -48,6 +48,7 @@ static Hint find_hints(const Manager *m, const ManagerStatus *status, bool uncou
         const Core *core = m->local.core;
         const ClusterClock *clock = core_clock(core);
         g_autofree char *removed = outsiders_removed(m->local.outsiders, now_boottime(), m->local.value);
+        const bool is_heartbeat_stopped = core_heartbeat_is_stopped(core, local_time(&m->local));
         const bool applies[_HINT_MAX] = {
                 [HINT_REMOVED] = core_is_removed(core),
                 [HINT_REMOVAL_CLAIMED] = local_may_be_removed(&m->local),
@@ -59,7 +60,8 @@ static Hint find_hints(const Manager *m, const ManagerStatus *status, bool uncou
                 [HINT_CLOCKS_DISAGREE] = clock->state == CLOCK_DISPUTED,
                 [HINT_CLOCK_WRONG] = clock->state != CLOCK_DISPUTED && clock_problem(clock),
                 [HINT_UNCOUNTED] = uncounted,
-                [HINT_HEARTBEAT_FAILS] = core_heartbeat_problem(core),
+                [HINT_HEARTBEAT_STOPPED] = is_heartbeat_stopped,
+                [HINT_HEARTBEAT_FAILS] = !is_heartbeat_stopped && core_heartbeat_problem(core),
                 [HINT_OVERLOADED] = prober_is_overloaded(m->prober),
                 [HINT_OTHER_PORT] = status->n_voters == 1 && advertises_other_port(m),
                 [HINT_NO_SPARE_NODE] = status->n_voters == 4 && status->live == 3,

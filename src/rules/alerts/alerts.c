@@ -174,6 +174,51 @@ bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret) {
         return ret->since > 0;
 }
 
+static bool is_about_a_check(const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items)
+                if (item->event == NOTICE_REPORT)
+                        return false;
+        return !notice_is_only_about_alerts(notice);
+}
+
+/* A warning that an outage has overtaken gets no attempt until that outage ends. */
+static bool is_being_retried(const Value *value, const Alert *alert, const Notice *notice) {
+        FOREACH (const Recipient, recipient, notice->recipients)
+                if (recipient->state == DELIVERY_OWED && has_failed(value, alert, notice, recipient))
+                        return !notice_is_overtaken(value, notice);
+        return false;
+}
+
+static bool is_retrying_since(const Value *value, const Alert *alert, usec_t since) {
+        size_t n;
+        Record *const *records = notices_of_alert(value, alert->id, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Notice *notice = records[i]->object;
+
+                if (notice->created <= since && is_being_retried(value, alert, notice) &&
+                                is_about_a_check(notice))
+                        return true;
+        }
+        return false;
+}
+
+bool alerts_are_all_retrying(const Value *value, usec_t since) {
+        size_t n, n_enabled = 0;
+        Record *const *records = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = records[i]->object;
+
+                if (alert->disabled)
+                        continue;
+                if (!is_retrying_since(value, alert, since))
+                        return false;
+                n_enabled++;
+        }
+        return n_enabled > 0;
+}
+
 Notice *alerts_test_notice(const Value *value, const Alert *alert, const char *test_id, const char *node_id,
                 uint64_t term, usec_t realtime_usec) {
         _cleanup_(transition_freep) Transition *transition = NULL;

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The master calls heartbeat_url once a minute. If that fails, it asks one node after the other. A call is
- * the probe of an HTTP check that is not in the cluster state. */
+ * the probe of an HTTP check that is not in the cluster state.
+ *
+ * While no alert can deliver, the outside service is the last way to reach a person. So the calls stop. */
 
 #include <string.h>
 
+#include "alerts/alerts.h"
 #include "base/text.h"
 #include "core/state.h"
 #include "model/proxy.h"
@@ -133,6 +136,8 @@ bool heartbeat_url_decide(Core *core, Instant now) {
                 return false;
 
         calls->next_at = usec_add(now.boottime, core->timing.heartbeat_url);
+        if (core_heartbeat_is_stopped(core, now.realtime))
+                return true;
         calls->n_tried = 0;
         g_clear_pointer(&calls->first_problem, g_free);
         try_next(core, now);
@@ -196,4 +201,9 @@ int heartbeat_url_receive(Core *core, Instant now, const char *from, const char 
 
 const char *core_heartbeat_problem(const Core *core) {
         return core->heartbeat.problem;
+}
+
+bool core_heartbeat_is_stopped(const Core *core, usec_t realtime_usec) {
+        return core->heartbeat.url &&
+               alerts_are_all_retrying(core->value, usec_sub(realtime_usec, core->timing.alert_failing));
 }

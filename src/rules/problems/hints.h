@@ -18,6 +18,7 @@ typedef enum Hint {
         HINT_CLOCKS_DISAGREE,
         HINT_CLOCK_WRONG,
         HINT_UNCOUNTED,
+        HINT_HEARTBEAT_STOPPED,
         HINT_HEARTBEAT_FAILS,
         HINT_OVERLOADED,
         HINT_OTHER_PORT,

@@ -358,6 +358,82 @@ static void test_heartbeat(void) {
         cluster_end();
 }
 
+static unsigned n_calls;
+static AttemptResult of_ops, of_sms;
+
+static bool answer_mails_and_count_calls(Host *host, const CoreEffect *effect) {
+        AttemptOutcome outcome = { .answer = (char *) "an answer" };
+
+        if (effect->kind == CORE_PROBE)
+                n_calls += g_str_equal(effect->probe.check->id, "heartbeat_url");
+        if (effect->kind != CORE_DELIVER)
+                return false;
+        outcome.result = g_str_equal(effect->deliver.message->notice->alert_name, "ops") ? of_ops : of_sms;
+        core_delivered(host->core, host_now(host), effect->number, &outcome);
+        return true;
+}
+
+static void assert_calls_in_two_minutes(unsigned expected) {
+        n_calls = 0;
+        cluster_play(2 * MINUTE);
+        g_assert_cmpuint(n_calls, ==, expected);
+        g_assert_cmpint(core_heartbeat_is_stopped(cluster.hosts[1].core, cluster_now().realtime), ==,
+                        expected == 0);
+}
+
+/* Node c dies, and two alerts get this answer to its DOWN. Returns when ALERT FAILING is 3 minutes away. */
+static void begin_with_answers(AttemptResult ops, AttemptResult sms) {
+        of_ops = ops;
+        of_sms = sms;
+        cluster_options.intercept = answer_mails_and_count_calls;
+        cluster_begin(3);
+        assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
+                        "{'name':'sms','type':'smtp','default':true,'smtp_host':'mail',"
+                        "'smtp_from':'q@example.com','smtp_to':['sms@example.com']}"));
+        assert_done(cluster_change(
+                        CHANGE_EDIT, "document", NULL, "{'heartbeat_url':'https://example.com/'}"));
+        host_stop(2);
+        cluster_play(8 * MINUTE);
+}
+
+static void end_answers(void) {
+        cluster_end();
+        cluster_options.intercept = NULL;
+}
+
+static void test_heartbeat_stops_without_alerts(void) {
+        begin_with_answers(ATTEMPT_UNREACHED, ATTEMPT_UNREACHED);
+        assert_calls_in_two_minutes(2);
+        cluster_play(2 * MINUTE);
+        assert_calls_in_two_minutes(0);
+
+        of_sms = ATTEMPT_DELIVERED;
+        cluster_play(20 * MINUTE);
+        assert_calls_in_two_minutes(2);
+
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "sms", "{'disabled':true}"));
+        assert_calls_in_two_minutes(0);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'disabled':true}"));
+        assert_calls_in_two_minutes(2);
+        end_answers();
+}
+
+/* The alert counts as failing until the outage ends, but its next message may arrive. */
+static void test_heartbeat_outlasts_a_rejected_message(void) {
+        begin_with_answers(ATTEMPT_UNREACHED, ATTEMPT_REFUSED);
+        cluster_play(10 * MINUTE);
+        assert_calls_in_two_minutes(2);
+
+        /* sms then retries only the ALERT FAILING about chat. */
+        of_sms = ATTEMPT_UNREACHED;
+        assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
+                        "{'name':'chat','type':'smtp','default':true,'smtp_host':'mail',"
+                        "'smtp_from':'q@example.com','smtp_to':['chat@example.com']}"));
+        cluster_play(30 * MINUTE);
+        assert_calls_in_two_minutes(2);
+        end_answers();
+}
+
 static void test_heartbeat_liar(void) {
         cluster_begin(3);
         assert_done(cluster_change(
@@ -432,6 +508,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/cancelled-shutdown", test_cancelled_shutdown);
         g_test_add_func("/core/self-watch/shutdown-without-master", test_shutdown_without_master);
         g_test_add_func("/core/self-watch/heartbeat", test_heartbeat);
+        g_test_add_func("/core/self-watch/heartbeat-stops", test_heartbeat_stops_without_alerts);
+        g_test_add_func("/core/self-watch/heartbeat-rejected", test_heartbeat_outlasts_a_rejected_message);
         g_test_add_func("/core/self-watch/heartbeat-liar", test_heartbeat_liar);
         g_test_add_func("/core/self-watch/base-urls", test_base_urls);
         g_test_add_func("/core/self-watch/cockpit-url", test_cockpit_url);
