@@ -978,6 +978,12 @@ MUTANTS = {
         "alerts/alerts.c", "recipient->state == DELIVERY_OWED && has_failed(", "has_failed("),
     "a message about an alert stops the heartbeat": (
         "alerts/alerts.c", "return !notice_is_only_about_alerts(notice);", "return true;"),
+    "a dependency without a verdict holds nothing": (
+        "alerts/holds.c", "hold.is_probing |= awaits_first_verdict(holds, other);", ";"),
+    "all rounds are first rounds": (
+        "verdict/verdict.c", "votes->n_closed < FIRST_ROUNDS", "true"),
+    "a job without a report holds": (
+        "alerts/holds.c", "is_job_without_report(holds->value, dependency) ||", ""),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

@@ -282,8 +282,6 @@ static CheckStatus status_as_cause(const Value *value, const CheckStatus *status
 
 /* Whether the state of a dependency may explain an outage. has_grace: also just after its recovery. */
 static bool explains(Holds *holds, const CheckStatus *status, bool has_grace, bool *is_probing) {
-        if (status->state == CHECK_UNKNOWN)
-                return false;
         if (status->state == CHECK_DOWN)
                 return holds_wait_out(holds, status->since, holds->timing->behind);
         if (has_grace && status->down_end > 0 &&
@@ -296,6 +294,21 @@ static bool explains(Holds *holds, const CheckStatus *status, bool has_grace, bo
                 return false;
         *is_probing = true;
         return verdict_is_contradicted(holds->master->verdict, status->check_id);
+}
+
+static bool is_job_without_report(const Value *value, const Check *check) {
+        const Beat *beat = value_object(value, RECORD_BEAT, check->id);
+
+        return check->type == CHECK_BEAT && (!beat || beat->number == 0);
+}
+
+/* A router and the checks behind it may be added or enabled together. Their first verdicts then come in any
+ * order, so the checks wait for that of the router. A job's first beat may be a day away. */
+static bool awaits_first_verdict(Holds *holds, const Check *dependency) {
+        if (is_job_without_report(holds->value, dependency) || dependency->disabled)
+                return false;
+        holds_wake_on_round(holds);
+        return holds->master && verdict_is_in_first_rounds(holds->master->verdict, dependency->id);
 }
 
 /* Whether an outage can be too short to be reported. The delay of a dependency also keeps back the DOWN of
@@ -343,10 +356,13 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
 
                 if (!is_steady)
                         add_maintenance(holds, &hold, holds_period(holds, other, grace), status);
-                /* The farthest dependency is the most likely cause. */
-                if (can_hold(holds, other, check, alert) &&
-                                holds_wait_out(holds, since, holds->timing->behind) &&
-                                explains(holds, &cause, counts, &hold.is_probing)) {
+                if (!can_hold(holds, other, check, alert) ||
+                                !holds_wait_out(holds, since, holds->timing->behind))
+                        continue;
+                if (cause.state == CHECK_UNKNOWN)
+                        hold.is_probing |= awaits_first_verdict(holds, other);
+                else if (explains(holds, &cause, counts, &hold.is_probing)) {
+                        /* The farthest dependency is the most likely cause. */
                         hold.behind = other;
                         hold.pauses_delay |= counts && cause.state == CHECK_DOWN;
                         hold.until = MAX(hold.until, explains_until(holds, &cause));

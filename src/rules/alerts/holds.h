@@ -140,7 +140,7 @@ bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, 
 typedef struct Hold {
         const Period *maintenance; /* of the check or of a dependency */
         const Check *behind;
-        bool is_probing;   /* a dependency is being probed, and has not failed so far */
+        bool is_probing;   /* a dependency is being probed, and is not known to fail */
         bool pauses_delay; /* the cause lasts, and is maintenance or an outage that was reported */
         usec_t until;      /* if no state changes; USEC_INFINITY: that is not known */
 } Hold;

@@ -25,6 +25,7 @@ typedef enum CheckPhase {
 /* The rounds that must agree. rounds.c explains those of an erratic check. */
 enum {
         ROUNDS_NEEDED = 2,
+        FIRST_ROUNDS = 2 * ROUNDS_NEEDED, /* of a check without a state, whose target may fail meanwhile */
         ERRATIC_ROUNDS_UP = 5,
         ERRATIC_ROUNDS_DOWN = 20,
         ERRATIC_ROUNDS_UNDONE = 5, /* of these, by a good one */
@@ -77,6 +78,7 @@ typedef struct CheckVotes {
         usec_t round_opened_at;
         RoundPast *past; /* at most ROUNDS_KEPT, the newest first */
         unsigned n_past;
+        unsigned n_closed;    /* rounds with the present state and probe settings */
         CheckState candidate; /* the state that the last rounds agreed on */
         unsigned n_agreed;    /* rounds in a row */
         bool limited;         /* limited_at is set */

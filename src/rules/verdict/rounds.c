@@ -319,6 +319,7 @@ static void judge_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         CheckState state = check_votes_state(votes), said = tally_majority(&tally);
 
         remember(votes, &tally, said);
+        votes->n_closed++;
         if (said != CHECK_UNKNOWN && said != state) {
                 round_agreed(verdict, votes, &tally, said, now_usec);
                 return;

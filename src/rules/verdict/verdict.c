@@ -132,6 +132,7 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
         votes->probes_since = votes->check->revision;
         votes->known_since = now_usec;
         votes->majority_at = 0;
+        votes->n_closed = 0;
         ballot_clear(&votes->ballot);
         forget_own_probes(votes);
         check_votes_changed(verdict, votes, now_usec);
@@ -165,6 +166,7 @@ static void change_status(Verdict *verdict, CheckVotes *votes, Record *status, u
         for (size_t i = 0; i < votes->ballot.n; i++)
                 votes->ballot.slots[i].refuted = false;
         votes->limited = false;
+        votes->n_closed = 0;
         check_votes_restart(verdict, votes, now_usec);
 }
 
@@ -444,6 +446,14 @@ bool verdict_is_deciding(const Verdict *verdict, const char *check_id) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
 
         return votes && (votes->phase > CHECK_PHASE_SUSPECT || (votes->forced && votes->urgent));
+}
+
+bool verdict_is_in_first_rounds(const Verdict *verdict, const char *check_id) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        if (!verdict_is_deciding(verdict, check_id) || check_votes_state(votes) != CHECK_UNKNOWN)
+                return false;
+        return votes->n_closed < FIRST_ROUNDS || votes->phase == CHECK_PHASE_PROPOSED;
 }
 
 bool verdict_is_contradicted(const Verdict *verdict, const char *check_id) {

@@ -96,6 +96,8 @@ bool verdict_is_leading(const Verdict *verdict);
 bool verdict_is_proposed(const Verdict *verdict, const char *check_id);
 /* Whether the check's rounds have begun and have not yet led to a result. */
 bool verdict_is_deciding(const Verdict *verdict, const char *check_id);
+/* The same for a check without a state, but only in its first few rounds. Later ones may never decide. */
+bool verdict_is_in_first_rounds(const Verdict *verdict, const char *check_id);
 /* Whether a vote contradicts the committed state. */
 bool verdict_is_contradicted(const Verdict *verdict, const char *check_id);
 /* Whether a round that opened then or later has failed on at least half of the voters. */

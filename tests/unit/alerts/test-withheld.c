@@ -153,6 +153,31 @@ static void test_many_alerts(void) {
         g_assert_cmpuint(list->len, ==, WITHHELD_SHOWN_MAX);
 }
 
+/* The dependency has no state, and its round stays unanswered. */
+static bool is_down_sent_behind(CheckKind type) {
+        Master m = master_begin(/* n_nodes= */ 1, /* n_checks= */ 2);
+        Check *dependency = fixture_check(1, 20 * MINUTE);
+        bool is_sent;
+
+        dependency->type = type;
+        fixture_put(&m.value, RECORD_CHECK, check_copy(dependency));
+        master_add_dependency(&m, dependency->name);
+        master_settle(&m);
+        verdict_ask_round(m.verdict, dependency->id, m.now);
+        master_go_down(&m, CHECK);
+        g_assert_true(verdict_is_deciding(m.verdict, dependency->id));
+        is_sent = master_has_sent(&m, NOTICE_DOWN);
+
+        (void) check_free(dependency);
+        master_done(&m);
+        return is_sent;
+}
+
+static void test_job_without_report_holds_nothing(void) {
+        g_assert_false(is_down_sent_behind(CHECK_TCP));
+        g_assert_true(is_down_sent_behind(CHECK_BEAT));
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -164,5 +189,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/withheld/new-master-awaits-votes", test_new_master_awaits_votes);
         g_test_add_func("/withheld/other-checks", test_other_checks);
         g_test_add_func("/withheld/many-alerts", test_many_alerts);
+        g_test_add_func("/withheld/job-without-report", test_job_without_report_holds_nothing);
         return g_test_run();
 }

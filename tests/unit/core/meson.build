@@ -10,6 +10,7 @@ unit_tests += [
         ['core-cost', files('test-cost.c'), cluster_dep],
         ['core-forwarding', files('test-forwarding.c'), cluster_dep],
         ['core-findings', files('test-findings.c'), cluster_dep],
+        ['core-first-verdicts', files('test-first-verdicts.c'), cluster_dep],
         ['core-further', files('test-further.c'), cluster_dep],
         ['core-guard', files('test-guard.c'), cluster_dep],
         ['core-history', files('test-history.c'), cluster_dep],
