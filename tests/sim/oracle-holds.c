@@ -134,6 +134,17 @@ static bool is_in_the_way(
                                (at->verdict && verdict_is_deciding(at->verdict, status->check_id)));
 }
 
+/* Its first rounds. A job has none until it has reported. */
+static bool may_get_first_state(const Moment *at, const Check *check, const CheckStatus *status) {
+        const Beat *beat = value_object(at->value, RECORD_BEAT, check->id);
+
+        if (at->pauses_only || (status && status->state != CHECK_UNKNOWN))
+                return false;
+        if (check->type == CHECK_BEAT && (!beat || beat->number == 0))
+                return false;
+        return at->verdict && verdict_is_in_first_rounds(at->verdict, check->id);
+}
+
 /* For so long a window still holds. The delays run meanwhile. */
 static usec_t after_window(const Moment *at) {
         return at->pauses_only ? at->excused_for : at->rules->grace;
@@ -155,12 +166,11 @@ static const char *hold_of_dependencies(
                                 (!status || status->state != CHECK_UP ||
                                                 moment_is_within(at, status->since, until_steady)))
                         return "a window covers a dependency";
-                if (status &&
-                                (oracle_applies(at->value, alert, other) ||
-                                                (at->verdict && moment_has_earlier_level(
-                                                                                at, held, alert, other))) &&
+                if ((oracle_applies(at->value, alert, other) ||
+                                    (at->verdict && moment_has_earlier_level(at, held, alert, other))) &&
                                 moment_is_within(at, since, at->rules->behind) &&
-                                is_in_the_way(at, status, held, alert))
+                                (may_get_first_state(at, other, status) ||
+                                                (status && is_in_the_way(at, status, held, alert))))
                         return "a dependency holds it back";
                 hold = hold_of_dependencies(at, held, other, alert, since);
         }
