@@ -33,7 +33,7 @@
   - NotFound: The object does not exist.
   - Conflict: Another client changed the object after you read it.
   - Refused: The call is valid, but not possible in the current state.
-  - NoQuorum: Not enough nodes can reach each other. Nothing was changed.
+  - NoQuorum: Not enough nodes can reach each other, or can store changes. Nothing was changed.
   - UnknownOutcome: Contact with the master was lost. The change may have been applied, so check before you retry.
   - NotInitialized: The node is not initialized. Call Init() or Join() first.
   - Failed: An internal error occurred.

@@ -984,6 +984,8 @@ MUTANTS = {
         "verdict/verdict.c", "votes->n_closed < FIRST_ROUNDS", "true"),
     "a job without a report holds": (
         "alerts/holds.c", "is_job_without_report(holds->value, dependency) ||", ""),
+    "a full disk is called a lost node": (
+        "consensus/refusal.c", "census.n_live >= needed && census.n_counted < needed", "false"),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

@@ -67,8 +67,7 @@ ExitStatus error_status(const ClientError *error) {
 }
 
 ExitStatus error_print(ClientError *error) {
-        ExitStatus status = fail(error_status(error), "%s%s", error->text,
-                        error->code == -ENONET ? " If nodes are lost, see \"man quptime-recovery\"." : "");
+        ExitStatus status = fail(error_status(error), "%s", error->text);
 
         client_error_done(error);
         return status;

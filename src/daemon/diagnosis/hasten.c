@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "consensus/refusal.h"
 #include "diagnosis/trial-probes.h"
 #include "node/poll.h"
 #include "probes/probe.h"
@@ -117,9 +118,12 @@ void hastener_ask(Hastener *hastener, const char *id_or_name, Call *call) {
         else if (check->disabled)
                 call_fail(call, CHANGE_REFUSED, "The check \"%s\" is disabled. Enable it first.",
                                 check->name);
-        else if (!status.quorum)
-                call_fail(call, CHANGE_NO_QUORUM, "No quorum: a probe cannot change the state.");
-        else if (hastener->inquiries->len >= EXPLAIN_AT_ONCE)
+        else if (!status.quorum) {
+                g_autofree char *refusal = refusal_without_quorum(core_consensus(hastener->local->core),
+                                now_boottime(), "A probe cannot change the state.");
+
+                call_fail(call, CHANGE_NO_QUORUM, "%s", refusal);
+        } else if (hastener->inquiries->len >= EXPLAIN_AT_ONCE)
                 call_fail(call, CHANGE_REFUSED, "Too many probes were requested. Try again in a moment.");
         else
                 ask_voters(hastener, check, call);

@@ -7,6 +7,7 @@
 #include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "consensus/refusal.h"
 #include "delivery/failed-tests.h"
 #include "effects/quota.h"
 #include "model/reason.h"
@@ -319,11 +320,12 @@ static void route_test(TestMessages *tests, Request *request) {
         g_autofree char *error = NULL;
 
         request->asker = local_node_id(local);
-        if (!*master)
-                call_fail(request->caller, CHANGE_NO_QUORUM,
-                                "No quorum: there is no master to send the test notification. Check with "
-                                "\"quctl status\".");
-        else if (local_is_master(local)) {
+        if (!*master) {
+                g_autofree char *refusal = refusal_without_quorum(core_consensus(local->core),
+                                now_boottime(), "No test notification was sent.");
+
+                call_fail(request->caller, CHANGE_NO_QUORUM, "%s", refusal);
+        } else if (local_is_master(local)) {
                 if (!begin(tests, request, &error))
                         call_fail(request->caller, CHANGE_REFUSED, "%s", error);
         } else if (ask_master(local, request) < 0)

@@ -9,6 +9,7 @@
 #include "base/names.h"
 #include "config/host.h"
 #include "config/own-host.h"
+#include "consensus/refusal.h"
 #include "loop/journal.h"
 #include "loop/timing.h"
 #include "membership/rotation.h"
@@ -523,9 +524,10 @@ static void start_first(Joining *joining) {
         (void) timer_arm(local->event, &joining->deadline, addition->deadline, TIMER_RELAXED, on_deadline,
                         joining);
         if (!*local_master(local)) {
-                addition_failed(addition, CHANGE_NO_QUORUM,
-                                "No quorum: not enough nodes can reach each other. Nothing was changed. Run "
-                                "\"quctl status\" to see which nodes are missing.");
+                g_autofree char *refusal = refusal_without_quorum(
+                                core_consensus(local->core), now_boottime(), REFUSAL_NO_CHANGE);
+
+                addition_failed(addition, CHANGE_NO_QUORUM, refusal);
                 return;
         }
         if (addition->invitation &&

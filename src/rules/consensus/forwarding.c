@@ -7,6 +7,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "consensus/refusal.h"
 #include "consensus/state.h"
 
 void request_free(void *data) {
@@ -116,6 +117,14 @@ void forwarding_retry(Consensus *c, const char *id) {
         request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
 }
 
+static ChangeAnswer *give_up(const Consensus *c, const Request *request) {
+        g_autofree char *text = request->maybe_done ? refusal_without_confirmation(c, c->now)
+                                                    : refusal_without_quorum(c, c->now, REFUSAL_NO_CHANGE);
+
+        return make_answer(c, request->change->id,
+                        request->maybe_done ? CHANGE_UNKNOWN_OUTCOME : CHANGE_NO_QUORUM, text);
+}
+
 /* Returns the final answer, or NULL. A remembered answer is valid regardless of the leader that proposed
  * it. */
 static ChangeAnswer *settled(const Consensus *c, const Request *request) {
@@ -131,12 +140,7 @@ static ChangeAnswer *settled(const Consensus *c, const Request *request) {
         }
         if (c->now < request->deadline)
                 return NULL;
-        if (request->maybe_done)
-                return make_answer(c, request->change->id, CHANGE_UNKNOWN_OUTCOME,
-                                "The master did not confirm the change in time. The change may or may not "
-                                "have been applied. It is safe to try again.");
-        return make_answer(c, request->change->id, CHANGE_NO_QUORUM,
-                        "No quorum: not enough nodes can reach each other. Nothing was changed.");
+        return give_up(c, request);
 }
 
 static void forward(Consensus *c, Request *request, const char *to) {

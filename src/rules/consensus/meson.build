@@ -16,6 +16,7 @@ room_sources = files(
         'messages.c',
         'plausibility.c',
         'problem.c',
+        'refusal.c',
         'rejection.c',
         'replication.c',
         'sightings.c',

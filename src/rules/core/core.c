@@ -10,6 +10,7 @@
 #include "base/uuid.h"
 #include "cluster/voters.h"
 #include "consensus/messages.h"
+#include "consensus/refusal.h"
 #include "core/quorum-turns.h"
 #include "core/state.h"
 #include "wire/codec.h"
@@ -370,6 +371,11 @@ static bool decide_edits(Core *core, Instant now) {
                 changes_submit(core, now, want.change, want.deadline, ASKER_EDIT, want.number);
                 break;
         case EDITS_DONE:
+                if (want.result->outcome == CHANGE_NO_QUORUM) {
+                        g_free(want.result->text);
+                        want.result->text = refusal_without_quorum(
+                                        core->consensus, now.boottime, REFUSAL_NO_CHANGE);
+                }
                 effect = core_emit(core, CORE_EDITED);
                 effect->number = want.number;
                 effect->result = want.result;

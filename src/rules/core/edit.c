@@ -253,8 +253,7 @@ static Step judge(EditJob *job, kept_text_t kept_text, void *userdata) {
                 count_dropped(job->value, edit);
         }
         if (!job->has_leader)
-                return reject(CHANGE_NO_QUORUM,
-                                "No quorum: not enough nodes can reach each other. Nothing was changed.");
+                return reject(CHANGE_NO_QUORUM, "No quorum."); /* the core adds the cause */
         step = propose(job, edit, current->version);
         edit = hand_edit_free(edit); /* the planner decodes its own copy of every check */
         warn_of_side_effects(&callbacks, &step);

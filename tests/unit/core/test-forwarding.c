@@ -125,6 +125,46 @@ static void test_transfer(const void *is_refused) {
         end();
 }
 
+/* ---- the words of a refusal ---- */
+
+#define FULL_DISK(node) "Node " node " does not count: its disk is full or failing"
+
+static ChangeOutcome change_a_setting(void) {
+        return cluster_change(CHANGE_EDIT, "document", NULL, "{'private_url':'https://example.com/'}");
+}
+
+static void assert_only_disk_is_blamed(ChangeOutcome outcome, const char *words) {
+        assert_refused(outcome, words);
+        g_assert_null(strstr(cluster.refusal, "reach each other"));
+        g_assert_null(strstr(cluster.refusal, "quptime-recovery"));
+}
+
+static void test_own_full_disk(void) {
+        cluster_begin(1);
+        cluster.hosts[0].disk_is_full = true;
+        assert_only_disk_is_blamed(change_a_setting(), FULL_DISK("a")); /* the first write */
+        assert_only_disk_is_blamed(change_a_setting(), "No quorum. " FULL_DISK("a"));
+        assert_only_disk_is_blamed(
+                        cluster_edit("peers:", "probes: 2\npeers:"), "No quorum. " FULL_DISK("a"));
+        cluster_end();
+}
+
+static void test_other_full_disk(void) {
+        cluster_begin(3);
+        cluster.hosts[1].disk_is_full = true;
+        host_stop(2);
+        g_assert_cmpint(change_a_setting(), !=, CHANGE_DONE); /* b notices its disk when it writes */
+        cluster_play(10 * SEC);
+        assert_only_disk_is_blamed(change_a_setting(), FULL_DISK("b"));
+
+        host_stop(1);
+        cluster_play(MINUTE);
+        assert_refused(change_a_setting(),
+                        "No quorum: not enough nodes can reach each other. Nothing was changed. "
+                        "If nodes are lost, see");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/core/forwarding/lost-change", CONSENSUS_METHOD_CHANGE, test_lost);
@@ -133,5 +173,7 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/core/forwarding/failover/relayed", "relayed", test_failover);
         g_test_add_data_func("/core/forwarding/transfer/under-way", NULL, test_transfer);
         g_test_add_data_func("/core/forwarding/transfer/refused", "refused", test_transfer);
+        g_test_add_func("/core/forwarding/own-full-disk", test_own_full_disk);
+        g_test_add_func("/core/forwarding/other-full-disk", test_other_full_disk);
         return g_test_run();
 }

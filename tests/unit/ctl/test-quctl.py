@@ -968,8 +968,7 @@ class Errors(Case):
             with self.subTest(name):
                 daemon = self.daemon(f"--fail=RemoveCheck=org.quptime1.Error.{name}=a sentence")
                 done = self.run_quctl("check", "remove", "x", status=status)
-                advice = ' If nodes are lost, see "man quptime-recovery".' if name == "NoQuorum" else ""
-                self.assertEqual(done.stderr, f"error: a sentence{advice}\n")
+                self.assertEqual(done.stderr, "error: a sentence\n")
                 self.end(daemon)
                 os.unlink(self.socket)
 
