@@ -72,6 +72,7 @@
       - title (s): the headline for screens, such as "13 servers have problems"
       - attention (s): sentences about the other problems that need a person, or empty
       - checks, checks_down, checks_stale, checks_unstable, checks_up, checks_waiting, checks_disabled (t): counts
+      - cannot_probe_after (t): the least time for which a check is stale before CANNOT PROBE is due
       - problem_counts (aa{sv}): "kind", "severity", "count", and how many of these are "due"
       - problems (aa{sv}): the worst first, and at most 50 of each kind
 

@@ -855,6 +855,7 @@ type Overview = {
     checks_up: number;
     checks_waiting: number;
     checks_disabled: number;
+    cannot_probe_after: Duration;
     problem_counts: unknown[];
     problems: Problem[];
 };

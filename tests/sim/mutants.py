@@ -986,6 +986,8 @@ MUTANTS = {
         "alerts/holds.c", "is_job_without_report(holds->value, dependency) ||", ""),
     "a full disk is called a lost node": (
         "consensus/refusal.c", "census.n_live >= needed && census.n_counted < needed", "false"),
+    "status ignores CANNOT PROBE": (
+        "ctl/check-list.c", "if (check_awaits_cannot_probe(check))", "if (false)"),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

@@ -8,6 +8,7 @@
 #include "display/cells.h"
 #include "display/words.h"
 #include "model/node-check.h"
+#include "problems/of-checks.h"
 
 #define NAMES_ASKED_MAX 500 /* for more, one list of all checks is faster than a call for each */
 
@@ -75,6 +76,7 @@ ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *a
                 .shows_tags = arguments_given(arguments, "show-tags") &&
                               arguments_bool(arguments, "show-tags"),
                 .is_for_people = is_for_people(context),
+                .stale = g_array_new(FALSE, FALSE, sizeof(StaleCheck)),
                 .unseen = g_hash_table_new(g_str_hash, g_str_equal) };
         if (list->tags && !*list->tags)
                 return fail(STATUS_USAGE, "--tags needs at least one tag.");
@@ -91,6 +93,7 @@ ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *a
 void check_list_done(CheckList *list) {
         g_clear_pointer(&list->named, g_ptr_array_unref);
         g_clear_pointer(&list->named_ids, g_hash_table_unref);
+        g_clear_pointer(&list->stale, g_array_unref);
         g_clear_pointer(&list->unseen, g_hash_table_unref);
 }
 
@@ -129,6 +132,9 @@ static void count_and_filter(CheckList *list, GPtrArray *checks) {
                         continue;
                 }
                 list->n_down += check_is(check, CHECK_DOWN);
+                if (check_awaits_cannot_probe(check))
+                        g_array_append_val(list->stale,
+                                        ((StaleCheck){ check->stale_since, check_interval(&check->check) }));
                 if (!check->check.disabled && check->check.type != CHECK_NODE) {
                         list->n_enabled++;
                         list->n_with_alert += list_length(check->alerts) > 0;

@@ -23,6 +23,11 @@
         { .name = "show-tags", .type = FLAG_BOOL, .help = "Show the tags of the checks" }
 /* clang-format on */
 
+/* A check of check_awaits_cannot_probe(). */
+typedef struct StaleCheck {
+        usec_t since, interval;
+} StaleCheck;
+
 typedef struct CheckList {
         GPtrArray *named; /* of CheckInfo; NULL: none is named */
         GHashTable *named_ids;
@@ -34,7 +39,9 @@ typedef struct CheckList {
         char *const *states; /* borrowed from the arguments; NULL: all states */
         bool all;            /* also the checks of nodes that are hidden otherwise */
         unsigned n_down;     /* counted while reading; includes the checks that --state hides */
-        /* likewise, of the enabled checks that are not those of nodes */
+        GArray *stale;       /* of StaleCheck, likewise */
+        unsigned n_unprobed; /* CANNOT PROBE is due: see status_query_count_unprobed() */
+        /* counted while reading, of the enabled checks that are not those of nodes */
         unsigned n_enabled, n_with_alert;
 } CheckList;
 

@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "ctl/call.h"
 #include "ctl/output.h"
+#include "problems/of-checks.h"
 #include "problems/overview.h"
 #include "wire/codec.h"
 
@@ -47,6 +48,9 @@ static ExitStatus ask_daemon(Context *context, CheckQuery query, CheckList *list
                 return fail(STATUS_FAILED, "The answer of the daemon has no summary.");
 
         list->n_down = (unsigned) answer->summary->groups[GROUP_DOWN];
+        FOREACH (const ProblemCount, count, answer->summary->counts)
+                if (count->kind == PROBLEM_CHECK_STALE)
+                        list->n_unprobed += (unsigned) count->n_due;
         for (char **tag = answer->counts->tags; tag && *tag; tag++)
                 (void) g_hash_table_remove(list->unseen, *tag);
         *ret = TAKE_PTR(answer);
@@ -85,4 +89,26 @@ ExitStatus status_query_answer(Context *context, const CheckQuery *query, CheckL
         if (fits_one_call && !list->named && !counts_alerts)
                 return ask_daemon(context, *query, list, ret);
         return read_all_rows(context, query, list, *cluster, ret);
+}
+
+ExitStatus status_query_count_unprobed(Context *context, CheckList *list) {
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ExitStatus status;
+
+        if (list->stale->len == 0)
+                return STATUS_DONE;
+        status = daemon_call(context, "GetSummary", "{}", &answer);
+        if (status != STATUS_DONE)
+                return status;
+        if (!answer->summary)
+                return fail(STATUS_FAILED, "The answer of the daemon has no summary.");
+
+        for (unsigned i = 0; i < list->stale->len; i++) {
+                const StaleCheck *check = &g_array_index(list->stale, StaleCheck, i);
+
+                list->n_unprobed +=
+                                cannot_probe_due_at(check->since, check->interval,
+                                                answer->summary->cannot_probe_after) <= answer->summary->at;
+        }
+        return STATUS_DONE;
 }

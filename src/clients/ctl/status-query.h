@@ -33,3 +33,7 @@ CheckQuery status_query_of(const Context *context, const Arguments *arguments); 
  * checks. */
 ExitStatus status_query_answer(Context *context, const CheckQuery *query, CheckList *list,
                 bool counts_alerts, const ClusterReading *cluster, Answer **ret);
+
+/* Completes CheckList.n_unprobed after the checks were read. Only the daemon knows the delay of CANNOT
+ * PROBE, so this asks it if a check is stale. */
+ExitStatus status_query_count_unprobed(Context *context, CheckList *list);

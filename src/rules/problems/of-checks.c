@@ -120,13 +120,12 @@ static void add_outage(const Subject *subject) {
 /* ---- checks that are not down ---- */
 
 /* Maintenance holds back every notification about a check. */
-static Problem *add_warning(
-                const Subject *subject, ProblemKind kind, char *fact_consumed, usec_t since, usec_t delay) {
+static Problem *add_warning(const Subject *subject, ProblemKind kind, char *fact_consumed, usec_t since) {
         const bool is_planned = is_in_maintenance(subject->check);
         Problem *problem = add(subject, kind, is_planned ? SEVERITY_INFO : SEVERITY_WARNING, fact_consumed);
 
         problem->since = since;
-        problem->due_at = usec_add(since, delay);
+        problem->due_at = since;
         problem->remedy = remedy_of(REMEDY_EXPLAIN_CHECK, subject->name);
         return problem;
 }
@@ -139,16 +138,25 @@ static bool is_stale(const Subject *subject) {
                doubt != DOUBT_LAGGING;
 }
 
+bool check_awaits_cannot_probe(const CheckInfo *check) {
+        return is_stale(&(Subject){ .check = check }) && !is_in_maintenance(check) &&
+               !check_find_hold(check, HOLD_BEHIND);
+}
+
+usec_t cannot_probe_due_at(usec_t stale_since, usec_t interval, usec_t delay) {
+        return usec_add(stale_since, MAX(delay ?: CANNOT_PROBE_USEC, 2 * interval));
+}
+
 static void add_stale(const Subject *subject) {
         const CheckInfo *check = subject->check;
-        const usec_t delay = subject->reading->delays.cannot_probe ?: CANNOT_PROBE_USEC;
         g_autofree char *reason = check_reasons_text(check);
         char *claim = g_strconcat(subject->name, " is without a current state", NULL);
-        Problem *problem = add_warning(subject, PROBLEM_CHECK_STALE, claim, check->stale_since,
-                        MAX(delay, 2 * check_interval(&check->check)));
+        Problem *problem = add_warning(subject, PROBLEM_CHECK_STALE, claim, check->stale_since);
 
+        problem->due_at = cannot_probe_due_at(check->stale_since, check_interval(&check->check),
+                        subject->reading->delays.cannot_probe);
         problem_add_reason(problem, *reason ? reason : check_info_stale_words(check));
-        if (check_find_hold(check, HOLD_BEHIND)) /* so CANNOT PROBE is held back */
+        if (!check_awaits_cannot_probe(check))
                 problem->severity = SEVERITY_INFO;
         prefer_remedy(problem, check_setting_remedy(check));
 }
@@ -170,8 +178,7 @@ static void add_unstable(const Subject *subject) {
         g_autofree char *reason =
                         instability_reason(check->instability, check->unstable_detail, last_failure);
         char *fact = g_strconcat(subject->name, " is up, but unstable", NULL);
-        Problem *problem = add_warning(
-                        subject, PROBLEM_CHECK_UNSTABLE, fact, check->unstable_since, /* delay= */ 0);
+        Problem *problem = add_warning(subject, PROBLEM_CHECK_UNSTABLE, fact, check->unstable_since);
 
         problem_add_reason(problem, reason);
         set_episode_by_time(problem, check->unstable_since);
@@ -209,8 +216,7 @@ static char *describe_expiry(const Subject *subject) {
 static void add_expiring(const Subject *subject) {
         const CheckInfo *check = subject->check;
         char *fact = describe_expiry(subject);
-        Problem *problem = add_warning(
-                        subject, PROBLEM_CHECK_EXPIRING, fact, check->certificate_warning, /* delay= */ 0);
+        Problem *problem = add_warning(subject, PROBLEM_CHECK_EXPIRING, fact, check->certificate_warning);
 
         problem->has_expired = check->certificate_expires <= subject->reading->at;
         set_episode_by_time(problem, check->certificate_expires);
@@ -234,7 +240,7 @@ static void add_disputed(const Subject *subject) {
                                                 (unsigned) check->total);
         g_autofree char *reason = dissent ? g_strdup(dissent) : check_reasons_text(check);
         Problem *problem = add_warning(subject, PROBLEM_CHECK_DISPUTED, claim,
-                        /* since= */ 0, /* delay= */ 0);
+                        /* since= */ 0);
 
         problem_add_reason(problem, reason);
         if (!dissent)

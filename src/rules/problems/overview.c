@@ -35,6 +35,7 @@ static const Field overview_fields[] = {
         FIELD_AS("checks_up", Overview, groups[GROUP_UP], FIELD_UINT),
         FIELD_AS("checks_waiting", Overview, groups[GROUP_WAITING], FIELD_UINT),
         FIELD_AS("checks_disabled", Overview, groups[GROUP_DISABLED], FIELD_UINT),
+        FIELD(Overview, cannot_probe_after, FIELD_DURATION),
         FIELD_AS("problem_counts", Overview, counts, FIELD_LIST, .object = &problem_count_type),
         FIELD(Overview, problems, FIELD_LIST, .object = &problem_type, .max = LISTED_MAX),
 };
@@ -174,6 +175,7 @@ Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading
         count_found(builder, reading->at);
 
         overview->at = reading->at;
+        overview->cannot_probe_after = reading->delays.cannot_probe ?: CANNOT_PROBE_USEC;
         for (CheckGroup group = 0; group < GROUP_COUNT; group++) {
                 overview->groups[group] = builder->groups[group];
                 overview->n_checks += builder->groups[group];

@@ -35,6 +35,7 @@ typedef struct Overview {
         char *attention;  /* what else needs a person: "2 checks expire soon.", or empty */
         uint64_t n_checks;
         uint64_t groups[GROUP_COUNT];
+        usec_t cannot_probe_after; /* ProblemDelays.cannot_probe, for clients that judge rows themselves */
         GPtrArray *counts; /* of ProblemCount, none of them 0; they include the problems that are left out */
         GPtrArray *problems; /* of Problem, the worst first */
 } Overview;

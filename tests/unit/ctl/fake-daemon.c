@@ -38,6 +38,7 @@
 
 static char *opt_socket, *opt_bus, *opt_log, *opt_hint, *opt_via, *opt_time, *opt_cause, *opt_reasons;
 static char **opt_fail, **opt_stall, *opt_die, *opt_wrong;
+static gint opt_cannot_probe;
 static gboolean opt_chatter, opt_no_quorum, opt_uninitialized, opt_given_secret, opt_evil, opt_stale,
                 opt_held, opt_disabled;
 static int opt_checks = 2;
@@ -56,6 +57,8 @@ static const GOptionEntry entries[] = {
         { "given-secret", 0, 0, G_OPTION_ARG_NONE, &opt_given_secret, "Init makes no secret", NULL },
         { "evil", 0, 0, G_OPTION_ARG_NONE, &opt_evil, "texts that want to harm a terminal", NULL },
         { "held", 0, 0, G_OPTION_ARG_NONE, &opt_held, "the checks that are down have holds", NULL },
+        { "cannot-probe", 0, 0, G_OPTION_ARG_INT, &opt_cannot_probe, "the delay of CANNOT PROBE",
+                        "SECONDS" },
         { "stale", 0, 0, G_OPTION_ARG_NONE, &opt_stale, "the first check is stale", NULL },
         { "disabled", 0, 0, G_OPTION_ARG_NONE, &opt_disabled, "the first check and alert are", NULL },
         { "version", 0, 0, G_OPTION_ARG_STRING, &opt_version, "of the daemon", "VERSION" },
@@ -389,7 +392,7 @@ static int reply_with_summary(sd_bus_message *call) {
                 .quorum_live = opt_no_quorum ? 1 : 3,
                 .quorum_need = 2 };
         const ClusterReading reading = { (usec_t) g_get_real_time(), &node, peers->peers, alerts->alerts,
-                checks->checks };
+                checks->checks, .delays.cannot_probe = (usec_t) opt_cannot_probe * USEC_PER_SEC };
         _cleanup_(overview_freep) Overview *summary = overview_of(&reading);
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
 

@@ -198,6 +198,18 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
         self.assertIn("homepage", text)
         self.assertEqual(self.out("-q", "status", status=6), "")
 
+    def test_cannot_probe_is_due(self):
+        self.daemon("--stale", "--cannot-probe=240", "--checks=1")
+        self.assertIn("Not healthy: 1 check is not being probed.", self.out("status", "--check=checks", status=6))
+        for more in (["homepage"], ["-q"], ["--json=short"], ["--state=down"], ["--summary"], ["--summary", "--limit=1"]):
+            self.out("status", "--check=checks", *more, status=6)
+        self.out("status", "--check=quorum")
+
+    def test_cannot_probe_is_not_due(self):
+        self.daemon("--stale", "--checks=1")
+        for more in ([], ["homepage"], ["--summary", "--limit=1"]):
+            self.out("status", "--check=checks", *more)
+
     def test_hint_via_stale(self):
         self.daemon("--hint=two nodes: neither may die", f"--via={OTHER}", "--stale")
         text = self.out("status", status=6)

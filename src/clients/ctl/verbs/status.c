@@ -77,7 +77,7 @@ static void add_problem(GString *problems, uint64_t n, const char *noun, const c
 }
 
 /* The checks must have been read. Scripts rely on the exit status, so only these kinds of problems count. */
-static ExitStatus report_health(const Report *report, const Context *context) {
+static ExitStatus report_health(Report *report, Context *context) {
         _cleanup_(overview_freep) Overview *overview = overview_of(&(ClusterReading){
                         .node = report->node, .peers = report->peers, .alerts = report->alerts });
         const bool no_quorum = counts(report, "quorum") && !report->node->quorum;
@@ -92,8 +92,14 @@ static ExitStatus report_health(const Report *report, const Context *context) {
                 add_problem(problems, overview_count(overview, PROBLEM_NODE_UNCOUNTED, SEVERITY_INFO),
                                 "node", "not counted");
         }
-        if (counts(report, "checks"))
+        if (counts(report, "checks")) {
+                const ExitStatus status = status_query_count_unprobed(context, &report->checks);
+
+                if (status != STATUS_DONE)
+                        return status;
                 add_problem(problems, report->checks.n_down, "check", "down");
+                add_problem(problems, report->checks.n_unprobed, "check", "not being probed");
+        }
         if (counts(report, "alerts"))
                 add_problem(problems, overview_count(overview, PROBLEM_ALERT_FAILING, SEVERITY_INFO),
                                 "alert", "failing");
@@ -286,7 +292,8 @@ const Verb verb_status = {
                 "  1  The command failed\n"
                 "  3  The daemon is not reachable\n"
                 "  4  No quorum\n"
-                "  6  A node is not live or not counted, a check is down, or an alert is failing\n"
+                "  6  A node is not live or not counted, a check is down or cannot be probed,\n"
+                "     or an alert is failing\n"
                 "\nIf --check lists \"alerts\", the status is also 6 if no alert applies to any check.\n",
         .flags = status_flags,
         .run = run_status,
