@@ -988,6 +988,8 @@ MUTANTS = {
         "consensus/refusal.c", "census.n_live >= needed && census.n_counted < needed", "false"),
     "status ignores CANNOT PROBE": (
         "ctl/check-list.c", "if (check_awaits_cannot_probe(check))", "if (false)"),
+    "a lost answer counts as a good round": (
+        "verdict/rounds.c", "only_lacks_answers && votes->n_agreed > 1", "false"),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

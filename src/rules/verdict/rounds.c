@@ -27,6 +27,9 @@
  * these only if about half of all requests hang, and a longer wait would hide real outages. A good round
  * undoes only 5 failed ones. Otherwise a service that crashes just after each start would stay up.
  *
+ * A round that only lacks answers says nothing for the target, and undoes one failed round. With two voters
+ * on a poor line, every fifth round lacks an answer. At a cost of 5, a dead target would never go down.
+ *
  * It comes up after 5 good rounds, so that it does not flap while most requests fail. But these need not be
  * in a row: a failed round is forgiven if it follows a good answer. Otherwise a balancer that takes turns,
  * and has one dead server, would stay down for good. */
@@ -300,12 +303,19 @@ static void remember(CheckVotes *votes, const Tally *tally, CheckState said) {
 }
 
 /* The round has not contradicted the state. Returns whether the rounds of an erratic check continue. */
-static bool forgive_round(CheckVotes *votes, CheckState said, usec_t now_usec) {
+static bool forgive_round(const Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
+        const CheckState said = tally_majority(tally);
+        const bool only_lacks_answers = check_votes_state(votes) == CHECK_UP && tally->ok == 0;
+
         if (said == CHECK_DOWN && votes->is_erratic && votes->may_slip) {
                 votes->may_slip = false;
                 return true;
         }
-        /* A round that has lost its answers undoes no more than a good one. */
+        if (only_lacks_answers && votes->n_agreed > 1) {
+                votes->n_agreed--;
+                votes->rounds_began += now_usec - votes->round_opened_at; /* no part of the minute */
+                return true;
+        }
         if (votes->n_agreed > ERRATIC_ROUNDS_UNDONE) {
                 votes->n_agreed -= ERRATIC_ROUNDS_UNDONE;
                 votes->rounds_began = now_usec;
@@ -329,7 +339,7 @@ static void judge_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
                 ballot_refute(&votes->ballot, state, check_votes_fresh_after(verdict, votes, now_usec));
                 votes->refuted_round = votes->round;
         }
-        if (forgive_round(votes, said, now_usec))
+        if (forgive_round(verdict, votes, &tally, now_usec))
                 check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
                                 usec_add(now_usec, verdict->timing.confirm_delay));
         else

@@ -673,6 +673,13 @@ static void test_rounds_without_an_answer(void) {
         cluster_end();
 }
 
+static void test_many_rounds_without_an_answer(void) {
+        begin_unstable(1);
+        world = (World){ "web", .percent = 100, .abstains_every = 5 };
+        g_assert_cmpuint(time_until_state(CHECK_DOWN), <=, 2 * MINUTE);
+        cluster_end();
+}
+
 static void assert_notified(const char *expected) {
         _cleanup_(explanation_freep) Explanation *e = explanation_new();
         g_autofree char *names = NULL;
@@ -726,6 +733,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/outage/still-failing", test_recovered_does_not_wait);
         g_test_add_func("/unstable/outage/after-recovered", test_unstable_after_recovered);
         g_test_add_func("/unstable/outage/later-level", test_later_level_gets_no_stable);
+        g_test_add_func("/unstable/outage/many-lost-answers", test_many_rounds_without_an_answer);
         g_test_add_func("/unstable/outage/lost-answers", test_rounds_without_an_answer);
         g_test_add_func("/unstable/outage/crash-loop", test_crash_loop);
         g_test_add_func("/unstable/outage/rejected", test_rejected_unstable);
