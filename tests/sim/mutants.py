@@ -990,6 +990,8 @@ MUTANTS = {
         "ctl/check-list.c", "if (check_awaits_cannot_probe(check))", "if (false)"),
     "a lost answer counts as a good round": (
         "verdict/rounds.c", "only_lacks_answers && votes->n_agreed > 1", "false"),
+    "an overtaken warning excuses all later ones": (
+        "alerts/alerts.c", "!follows_pending_warning(value, notice)", "false"),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

@@ -2,6 +2,7 @@
 #include "alerts/alerts.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "alerts/incidents.h"
 #include "alerts/replaced.h"
@@ -116,12 +117,36 @@ static void keep_earliest(usec_t *since, usec_t instant) {
                 *since = instant;
 }
 
-/* A warning that an outage has overtaken does not wait for the service. Later warnings may be queued behind
- * it, so their age says nothing about the service either. */
+static bool share_a_queue(const Notice *a, const Notice *b) {
+        FOREACH (const NoticeItem, one, a->items)
+                FOREACH (const NoticeItem, other, b->items)
+                        if (incident_kind_of_item(one) == incident_kind_of_item(other) &&
+                                        g_str_equal(notice_item_check_id(one), notice_item_check_id(other)))
+                                return true;
+        return false;
+}
+
+/* The warnings of one kind about a check keep their order: delivery/lane.c. */
+static bool follows_pending_warning(const Value *value, const Notice *warning) {
+        size_t n;
+        Record *const *records = notices_of_alert(value, warning->alert_id, &n);
+
+        for (size_t i = 0; i < n && strcmp(records[i]->id, warning->id) < 0; i++) {
+                const Notice *earlier = records[i]->object;
+
+                if (notice_is_owed(earlier) && notice_is_warning(earlier) && share_a_queue(earlier, warning))
+                        return true;
+        }
+        return false;
+}
+
+/* A warning that an outage has overtaken does not wait for the service. Neither do the warnings that are
+ * queued behind it, so their age says nothing about the service. That of all other warnings does. */
 static void add_pending(AlertFailure *failure, const Value *value, const Notice *notice) {
         if (notice_is_overtaken(value, notice))
                 failure->has_overtaken = true;
-        else if (!failure->has_overtaken || !notice_is_warning(notice))
+        else if (!failure->has_overtaken || !notice_is_warning(notice) ||
+                        !follows_pending_warning(value, notice))
                 failure->pending_since = notice->created;
 }
 

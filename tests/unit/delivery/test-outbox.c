@@ -999,6 +999,21 @@ static void test_warning_behind_an_overtaken_one_is_not_late(void) {
         finish();
 }
 
+/* Otherwise ALERT FAILING would end between the attempts for two recipients, and begin again. */
+static void test_warning_beside_an_overtaken_one_is_late(void) {
+        AlertFailure failure;
+
+        begin_with_failing_warning(NOTICE_EXPIRING, /* second_id= */ NULL);
+        flip(CHECK, CHECK_DOWN);
+        EXPECT("START hook DOWN webhook 1");
+        settle("hook", NOTICE_DOWN, "webhook", ATTEMPT_DELIVERED);
+        warn(NOTICE_EXPIRING, OTHER, /* second_id= */ NULL);
+        EXPECT("START hook EXPIRING webhook 1");
+        (void) alert_failure(value, value_object(value, RECORD_ALERT, "hook"), &failure);
+        g_assert_cmpuint(failure.pending_since, ==, WALL + now - SEC);
+        finish();
+}
+
 /* It is not retried during the outage, so ALERT FAILING would last although the service works. */
 static void test_overtaken_warning_starts_no_alert_failing(void) {
         AlertFailure failure;
@@ -1131,6 +1146,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/delivery/outbox/warning/overtaken", test_down_overtakes_warnings);
         g_test_add_func("/delivery/outbox/warning/behind-overtaken",
                         test_warning_behind_an_overtaken_one_is_not_late);
+        g_test_add_func("/delivery/outbox/warning/beside-overtaken",
+                        test_warning_beside_an_overtaken_one_is_late);
         g_test_add_func("/delivery/outbox/warning/overtaken-fails",
                         test_overtaken_warning_starts_no_alert_failing);
         g_test_add_func("/delivery/outbox/warning/during-an-outage", test_warning_during_an_outage);
