@@ -992,6 +992,9 @@ MUTANTS = {
         "verdict/rounds.c", "only_lacks_answers && votes->n_agreed > 1", "false"),
     "an overtaken warning excuses all later ones": (
         "alerts/alerts.c", "!follows_pending_warning(value, notice)", "false"),
+    "a check is stale only since its votes are old": (
+        "verdict/knowledge.c", "MAX(view->stale_for, view->unprobed_for)",
+        "view->stale ? view->stale_for : view->unprobed_for"),
     "an undone change is named": (
         "verdict/verdict.c", "(void) target_change_free(g_ptr_array_steal_index(changes, i));", "continue;"),
     "a marked check goes down after two rounds": (

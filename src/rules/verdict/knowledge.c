@@ -71,10 +71,11 @@ static Doubt doubt_of_votes(const KnowledgeNow *now, const CheckVotes *votes, co
         return DOUBT_NONE;
 }
 
-/* The votes know nothing of the time before a start or an interruption, but the history does. */
+/* The time counts as it does for CANNOT PROBE, which begins before the last votes are too old. The votes
+ * know nothing of the time before a start or an interruption, but the history does. */
 static usec_t find_stale_since(const KnowledgeNow *now, const CheckVotes *votes, const CheckView *view) {
         const Blind *blind = value_object(now->verdict->value, RECORD_BLIND, votes->record->id);
-        const usec_t since = ago(now, view->stale ? view->stale_for : view->unprobed_for);
+        const usec_t since = ago(now, MAX(view->stale_for, view->unprobed_for));
 
         if (blind && blind->since > 0 && blind->since * USEC_PER_SEC < ago(now, time_current(now)))
                 return MIN(since, blind->since * USEC_PER_SEC);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "../core/cluster.h"
+#include "problems/of-checks.h"
 #include "verdict/knowledge.h"
 
 static KnowledgeNow now_on(unsigned host) {
@@ -284,6 +285,42 @@ static void test_first_result(void) {
         cluster_end();
 }
 
+static bool is_cannot_probe_due_on(unsigned host) {
+        const usec_t since = known_on(host).stale_since;
+        const usec_t interval = check_interval(value_check(cluster_value(), "web"));
+
+        return since > 0 && cannot_probe_due_at(since, interval, /* delay= */ 0) <= cluster_now().realtime;
+}
+
+/* Clients count from stale_since, and must find CANNOT PROBE due when it is sent. */
+static void assert_due_with_the_message(const char *fields, bool has_state) {
+        bool was_due = false;
+
+        cluster_begin(2);
+        add_check(fields);
+        if (has_state)
+                cluster_play(MINUTE);
+        cluster.hosts[0].cannot_probe = cluster.hosts[1].cannot_probe = true;
+        for (g_ptr_array_set_size(cluster.mails, 0); cluster.mails->len == 0; cluster_play(10 * SEC)) {
+                g_assert_false(was_due);
+                was_due = is_cannot_probe_due_on(0);
+        }
+        g_assert_cmpint(((const NoticeItem *) ((const Message *) cluster.mails->pdata[0])
+                                                        ->notice->items->pdata[0])
+                                        ->event,
+                        ==, NOTICE_CANNOT_PROBE);
+        g_assert_true(is_cannot_probe_due_on(0));
+        g_assert_true(is_cannot_probe_due_on(1));
+        cluster_end();
+}
+
+static void test_stale_as_long_as_unprobed(void) {
+        for (int has_state = 0; has_state <= 1; has_state++) {
+                assert_due_with_the_message("'type':'tcp','target':'x:1'", has_state);
+                assert_due_with_the_message("'type':'tcp','target':'x:1','interval':'10m'", has_state);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/knowledge/rounds-and-failover", test_rounds_and_failover);
@@ -299,5 +336,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/knowledge/failover-after-a-restart", test_failover_after_a_restart);
         g_test_add_func("/knowledge/first-result", test_first_result);
         g_test_add_func("/knowledge/age-after-a-restart", test_age_after_a_restart);
+        g_test_add_func("/knowledge/cannot-probe", test_stale_as_long_as_unprobed);
         return g_test_run();
 }
