@@ -302,7 +302,7 @@
     <!--
       Alerts: The alerts that apply to this check. Each has name (s) and default (b). If default is true, the alert
       applies only because it is a default alert. If none applies to the check of a node, these are the alerts
-      that stand in.
+      that apply to the most enabled checks, unless the check suppresses an alert.
     -->
     <property name="Alerts" type="aa{sv}" access="read"/>
 

@@ -2,7 +2,6 @@
 // Changes of the nodes that a cluster has. add-node.js, invite.js and join.js add one.
 
 import { change, may } from "../access.js";
-import { list } from "../host.js";
 import { el } from "../ui/dom.js";
 import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
