@@ -15,8 +15,9 @@ struct FormerMember {
         const ObjectType *type;
         const char *name;
         int (*read)(const FormerMember *member, Decoder *decoder, const Place *place, void *object);
-        const char *field;                     /* that has the value today */
-        char *(*stand_in)(const void *object); /* the caller frees */
+        const char *field;                         /* that has the value today */
+        const char *stand_in;                      /* if it is the same for all values */
+        char *(*make_stand_in)(const char *value); /* otherwise; the caller frees */
 };
 
 /* ---- pairs ---- */
@@ -29,44 +30,18 @@ struct FormerMember {
  * If a user edited the field on a node that did not know the member, that node kept the member. So the
  * member counts only beside its own stand-in. */
 
-static char *stand_in_target(const void *check) {
-        const char *target = ((const Check *) check)->target ?: "";
-
+static char *stand_in_target(const char *target) {
         return g_str_equal(target, ".") ? g_strdup("_") : g_strcanon(g_strdup(target), HOST_CHARACTERS, '_');
 }
 
-static char *stand_in_dns_record(const void *check) {
-        return g_strdup("TXT");
-}
-
-static char *stand_in_dns_answers(const void *check) {
-        return g_strdup("*");
-}
-
-static char *stand_in_resolvers(const void *check) {
-        return g_strdup("");
-}
-
-static char *stand_in_json_comparisons(const void *check) {
-        return g_strdup(". exists");
-}
-
-/* NULL: it is no cron line. */
-static char *calendar_expression_of(const char *line) {
+/* The calendar expression of a cron line. NULL: it is none. */
+static char *stand_in_schedule(const char *line) {
         _cleanup_(cron_times_done) CronTimes times = {};
         g_autofree char *message = NULL;
 
-        if (!line || !cron_is_line(line) || cron_translate(line, &times, &message) < 0)
+        if (!cron_is_line(line) || cron_translate(line, &times, &message) < 0)
                 return NULL;
         return TAKE_PTR(times.expression);
-}
-
-static char *stand_in_job_schedule(const void *check) {
-        return calendar_expression_of(((const Check *) check)->schedule);
-}
-
-static char *stand_in_window_schedule(const void *window) {
-        return calendar_expression_of(((const Maintenance *) window)->schedule);
 }
 
 static char *field_as_text(const Field *field, const void *object) {
@@ -78,12 +53,13 @@ static char *field_as_text(const Field *field, const void *object) {
 
 static int read_pair(const FormerMember *member, Decoder *decoder, const Place *place, void *object) {
         const Field *field = object_field(member->type, member->field);
-        g_autofree char *found = field_as_text(field, object), *stand_in = NULL;
+        g_autofree char *found = field_as_text(field, object), *value = NULL, *stand_in = NULL;
         void *carrier = object_new(member->type);
         int r;
 
         r = decoder_read_value(decoder, field, &(Place){ .parent = place, .name = member->name }, carrier);
-        stand_in = r >= 0 ? member->stand_in(carrier) : NULL;
+        value = field_as_text(field, carrier);
+        stand_in = member->make_stand_in ? member->make_stand_in(value) : g_strdup(member->stand_in);
         if (g_strcmp0(stand_in, found) == 0)
                 object_copy_field(field, object, carrier);
         (void) object_free(member->type, carrier);
@@ -125,13 +101,13 @@ static int drop(const FormerMember *member, Decoder *decoder, const Place *place
 }
 
 static const FormerMember members[] = {
-        { &check_type, "target_wide", read_pair, "target", stand_in_target },
-        { &check_type, "dns_record_wide", read_pair, "dns_record", stand_in_dns_record },
-        { &check_type, "dns_answers_wide", read_pair, "dns_answers", stand_in_dns_answers },
-        { &check_type, "resolvers_wide", read_pair, "resolvers", stand_in_resolvers },
-        { &check_type, "json_comparisons_wide", read_pair, "json_comparisons", stand_in_json_comparisons },
-        { &check_type, "schedule_cron", read_pair, "schedule", stand_in_job_schedule },
-        { &maintenance_type, "schedule_cron", read_pair, "schedule", stand_in_window_schedule },
+        { &check_type, "target_wide", read_pair, "target", .make_stand_in = stand_in_target },
+        { &check_type, "dns_record_wide", read_pair, "dns_record", "TXT" },
+        { &check_type, "dns_answers_wide", read_pair, "dns_answers", "*" },
+        { &check_type, "resolvers_wide", read_pair, "resolvers", "" },
+        { &check_type, "json_comparisons_wide", read_pair, "json_comparisons", ". exists" },
+        { &check_type, "schedule_cron", read_pair, "schedule", .make_stand_in = stand_in_schedule },
+        { &maintenance_type, "schedule_cron", read_pair, "schedule", .make_stand_in = stand_in_schedule },
         { &alert_type, "newer_fields", read_nested },
         { &node_config_type, "join_key", drop }, /* in node.yaml of format 0: a hash of the cluster secret */
 };
