@@ -108,6 +108,7 @@ def second_is_refused(bed):
     token = token_for(home, alpha, bravo)
     refuses(home, "already in the cluster of the token", "join", token)
     refuses(bed.spare, SECOND, "join", token, "--outbound-only")
+    refuses(bed.spare, "The token is still valid.", "join", token, "--outbound-only")
     assert invitations(home) and not (bed.spare.dir / "node.yaml").exists()
     refuses(alpha, SECOND, "node", "edit", bravo.name, "--advertise", "")
     address = re.compile(rf" *advertise: .?{bravo.advertise}.?\n")

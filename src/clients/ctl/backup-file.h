@@ -30,7 +30,7 @@ typedef struct BackupHead {
         char *configuration; /* cluster.yaml */
         GPtrArray *jobs;     /* of BackupJob */
         char **units;        /* the enabled sockets and timers */
-        char *checksum;      /* of the history, and of this line up to here; 1.0.0 wrote none */
+        char *checksum;      /* of the history, and of this line up to here; a stored backup may lack it */
 } BackupHead;
 DECLARE_OBJECT(BackupHead, backup_head);
 

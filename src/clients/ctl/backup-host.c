@@ -137,7 +137,7 @@ char **backup_enabled_units(void) {
         return g_strv_builder_end(units);
 }
 
-/* Another node may have served the pages, and a backup of 1.0.0 lists no units. */
+/* Another node may have served the pages, and a stored backup may list no units. */
 static char **likely_units(const BackupHead *head, const Document *saved) {
         g_autoptr(GStrvBuilder) units = g_strv_builder_new();
 

@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "config/diagnostic.h"
 #include "config/own-host.h"
-#include "config/warnings.h"
 #include "config/yaml.h"
 #include "ctl/output.h"
 #include "ctl/transfer.h"

@@ -9,7 +9,6 @@
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/words.h"
-#include "http/private-guard.h"
 #include "http/private-html.h"
 #include "page/formats.h"
 #include "problems/headline.h"

@@ -9,7 +9,6 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "core/core.h"
 #include "diagnosis/private-checks.h"
 #include "model/vantage.h"
 #include "node/poll.h"

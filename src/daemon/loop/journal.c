@@ -12,8 +12,6 @@
 #define SD_JOURNAL_SUPPRESS_LOCATION
 #include <systemd/sd-journal.h>
 
-#include "base/names.h"
-
 #define FIELDS_MAX 16
 
 static const struct {

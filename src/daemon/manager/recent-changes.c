@@ -6,7 +6,6 @@
 #include "base/short-list.h"
 #include "cluster/edited-fields.h"
 #include "cluster/side-effects.h"
-#include "model/remedy.h"
 
 #define CHANGES_KEPT 64
 #define NODES_NAMED_MAX 3

@@ -358,19 +358,6 @@ static void on_admitted(void *userdata, const ManagerAnswer *answer) {
         }
 }
 
-/* The master would refuse a second outbound-only node too, but would not say that the token is still
- * valid. */
-static bool refuse_second_outbound(Addition *addition, const Peer *peer) {
-        g_autoptr(GPtrArray) peers = value_in_order(addition->joining->local->value, RECORD_PEER);
-        g_autofree char *refusal = peer_address_refusal(peer, /* before= */ NULL, peers), *text = NULL;
-
-        if (!refusal)
-                return false;
-        text = g_strconcat(refusal, " The token is still valid.", NULL);
-        addition_failed(addition, CHANGE_REFUSED, text);
-        return true;
-}
-
 static void admit(Addition *addition) {
         LocalNode *local = addition->joining->local;
         Peer peer;
@@ -384,8 +371,6 @@ static void admit(Addition *addition) {
                 .cert_pem = (char *) join_session_certificate(addition->session),
                 .joining = true,
         };
-        if (refuse_second_outbound(addition, &peer))
-                return;
         addition->stage = ADDITION_ADMITTING;
         change = peer_change(CHANGE_ADD, addition->node_id, &peer);
         change->invitation = g_strdup(addition->invitation);

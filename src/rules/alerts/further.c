@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/further.h"
 
-#include "alerts/incidents.h"
 #include "alerts/silence.h"
 #include "alerts/waits.h"
 #include "alerts/worse.h"

@@ -6,7 +6,6 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "base/cleanup.h"
 #include "base/text.h"
 
 typedef enum Column { MINUTE, HOUR, DAY, MONTH, WEEKDAY, N_COLUMNS } Column;

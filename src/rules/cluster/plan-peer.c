@@ -113,7 +113,8 @@ static bool may_have_its_address(Plan *plan, const Peer *peer) {
         g_autoptr(GPtrArray) peers = value_in_order(after, RECORD_PEER);
         g_autofree char *refusal = peer_address_refusal(peer, value_peer(plan->value, peer->node_id), peers);
 
-        return !refusal || plan_refuse(plan, CHANGE_REFUSED, "%s", refusal);
+        return !refusal || plan_refuse(plan, CHANGE_REFUSED, "%s%s", refusal,
+                                           plan->change->invitation ? " The token is still valid." : "");
 }
 
 /* Votes are never forwarded, so each pair of nodes needs a connection, and a real address for it. */

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/text.h"
 #include "cluster/change.h"
 #include "cluster/shared-checks.h"
 #include "config/document-size.h"

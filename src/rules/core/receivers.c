@@ -4,7 +4,6 @@
  * alerts/missed-beats.h. */
 
 #include "core/state.h"
-#include "model/beat.h"
 #include "wire/codec.h"
 
 /* Returns whether that is news. */

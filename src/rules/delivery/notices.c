@@ -6,7 +6,6 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/incident.h"
-#include "wire/codec.h"
 #include "wording/message-zone.h"
 
 enum { HASH_CHARS = 16 };

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/answer-reason.h"
 
-#include <assert.h>
-
-#include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "model/form-words.h"

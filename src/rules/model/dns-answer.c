@@ -5,8 +5,6 @@
 #include <glib.h>
 #include <string.h>
 
-#include "base/limits.h"
-
 #define BLANKS " \t"
 #define DIG_GROUP_BYTES 56 /* dig puts a space after so many hexadecimal or base64 digits */
 

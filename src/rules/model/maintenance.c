@@ -2,7 +2,6 @@
 #include "model/maintenance.h"
 
 #include "base/calendar.h"
-#include "base/cron.h"
 #include "base/limits.h"
 
 static const Field fields[] = {

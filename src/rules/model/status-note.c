@@ -2,7 +2,6 @@
 #include "model/status-note.h"
 
 #include "base/limits.h"
-#include "base/text.h"
 
 DEFINE_STRTAB(note_status, NoteStatus, "investigating", "identified", "monitoring", "resolved");
 DEFINE_STRTAB(note_impact, NoteImpact, "none", "minor", "major");

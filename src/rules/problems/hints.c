@@ -4,7 +4,6 @@
 #include <assert.h>
 
 #include "base/names.h"
-#include "base/text.h"
 #include "model/remedy.h"
 
 #define SEE_DOCTOR ": see \"quctl doctor\""

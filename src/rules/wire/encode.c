@@ -6,7 +6,6 @@
 #include "wire/codec.h"
 
 #include <assert.h>
-#include <string.h>
 
 #include "base/calendar.h"
 #include "base/list.h"

@@ -5,7 +5,6 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "config/preset.h"
 
 /* At most `max` bytes in JSON. */
 static char *fit(const char *text, size_t max) {
