@@ -7,6 +7,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "config/normalize.h"
 #include "config/secrets.h"
 #include "core/state.h"
 #include "model/document-list.h"
@@ -20,8 +21,10 @@ static const Field *find_masked(const Change *change, const ObjectType *type, co
         bool named[FIELDS_MAX];
 
         if (codec_update(type, change->body, strlen(change->body), object, named, /* reterr_text= */ NULL) >=
-                        0)
+                        0) {
+                object_normalize(type, object); /* as the planner does, which splits a connection string */
                 field = secret_masked_key(type, object);
+        }
         (void) object_free(type, object);
         return field && named[field - type->fields] ? field : NULL;
 }
