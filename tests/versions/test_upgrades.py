@@ -548,6 +548,15 @@ def test_a_restored_incident_ends_with_the_key_in_its_labels():
             assert keys.end_after_a_restore(node, *outage).endswith(keys.PATH)
 
 
+def test_a_backup_with_stars_in_a_target_is_restored():
+    with cluster_of(LAST, 1) as cluster:
+        cluster.nodes[0].quctl("check", "add", "http", "api", "http://127.0.0.1:9/***?q=***", "--interval", "1h")
+        backup = cluster.nodes[0].quctl("backup", "-").stdout
+    with cluster_of(THIS, 1) as cluster:
+        cluster.nodes[0].quctl("restore", "--yes", "-", input=backup)
+        assert keys.stored_target(cluster.nodes[0], "api") == "http://127.0.0.1:9/%2A%2A%2A?q=%2A%2A%2A"
+
+
 def test_a_master_of_the_last_release_stores_no_mask():
     url = "http://127.0.0.1:9"
     with cluster_of(LAST) as cluster:
@@ -565,6 +574,10 @@ def test_a_master_of_the_last_release_stores_no_mask():
                 ("add", "http", "copy", url + keys.MASKED):
             assert "enter them again" in follower.quctl("check", *command, check=False).stderr
         assert keys.stored_target(master, "api") == url + keys.PATH and "***" not in configuration(cluster)
+
+        keys.bus(follower, "AddCheck", "a{sv}", "3", "name", "s", "db", "type", "s", "postgres",
+                 "target", "s", "postgres://ann@127.0.0.1:9/shop?password=***")  # which is split, so no key is left
+        assert keys.stored_target(master, "db") == "127.0.0.1:9"
 
 
 # ---- the peer port ----

@@ -6,8 +6,10 @@
 #include "base/calendar.h"
 #include "base/short-list.h"
 #include "base/text.h"
+#include "base/url-mask.h"
 #include "config/missing.h"
 #include "config/relink.h"
+#include "config/secrets.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/backup-host.h"
@@ -22,6 +24,7 @@
 #include "wire/codec.h"
 
 #define WARNINGS_SHOWN 10U /* of one kind */
+#define ENCODED_STARS "%2A%2A%2A"
 
 /* What --summary prints. */
 typedef struct RestoreSummary {
@@ -185,6 +188,26 @@ static char *choose_configuration(Restore *restore) {
         return yaml_emit(&document_type, chosen, /* comment= */ NULL, YAML_END_MARK);
 }
 
+/* A backup hides nothing, so its "***" is a part of the URL. The cluster would take it for a hidden key. */
+static void encode_stars(const DocumentList *list, Document *saved) {
+        FOREACH (void, object, document_list_get(list, saved)) {
+                const Field *field = secret_masked_key(list->type, object);
+                GString *encoded;
+                char **text;
+
+                if (!field)
+                        continue;
+                text = FIELD_AT(char *, field, object);
+                encoded = g_string_new(*text);
+                (void) g_string_replace(encoded, URL_MASK, ENCODED_STARS, /* limit= */ 0);
+                g_free(*text);
+                *text = g_string_free(encoded, /* free_segment= */ FALSE);
+                warn("The %s of %s \"%s\" has %s in a URL, which is restored as %s.", field->name,
+                                list->type->name, document_list_label(list, object), URL_MASK,
+                                ENCODED_STARS);
+        }
+}
+
 static ExitStatus read_documents(Restore *restore) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
@@ -195,6 +218,8 @@ static ExitStatus read_documents(Restore *restore) {
                             (void **) &restore->saved, &diagnostic) < 0)
                 return fail(STATUS_FAILED, "Cannot restore %s: %s: %s", restore->backup.label,
                                 diagnostic->field ?: "configuration", diagnostic->text);
+        for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
+                encode_stars(&document_lists[i], restore->saved);
         status = daemon_node(restore->context, &node);
         if (status != STATUS_DONE)
                 return status;
