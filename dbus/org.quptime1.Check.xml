@@ -207,9 +207,6 @@
       Empty if the target itself serves it. -->
     <property name="CertificateHost" type="s" access="read"/>
 
-    <!-- KeyDigest: A few hexadecimal digits that change with the keys in Target. Empty if it has none. -->
-    <property name="KeyDigest" type="s" access="read"/>
-
     <!-- LastBeat: The time of the last beat, or empty. -->
     <property name="LastBeat" type="s" access="read"/>
 

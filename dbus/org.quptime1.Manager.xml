@@ -140,6 +140,8 @@
       QueryChecks: Filters and sorts the checks, and returns one page. It leaves out the check of a node that is up,
       unedited and not in maintenance. All keys of the query are optional:
       - tags (as): ignore the checks without one of these tags, also in the summary and the counts
+      - target (s): likewise ignore the checks with another target. The keys in a URL count, but not its login or a
+        leading http://.
       - states (as): "up", "down", "unknown" or "disabled". A stale "up" is unknown.
       - group (s): "down", "stale", "unstable", "up", "waiting", "disabled", "attention", "attention-or-late"
         or "maintenance"

@@ -250,7 +250,6 @@ type CheckInfo = {
     certificate_expires: Time;
     certificate_warning: Time;
     certificate_host: string;
-    key_digest: string;
     last_beat: Time;
     beat_duration: Duration;
     beat_message: string;
@@ -304,6 +303,7 @@ type CheckQuery = {
     limit: number;
     also: string[];
     folded: string[];
+    target: string;
 };
 
 type CheckSelection = {

@@ -97,7 +97,8 @@ static void try_target(char *target) {
 
         g_ptr_array_add(checks, &check);
         targets = probe_targets_new(checks);
-        (void) probe_targets_find(targets, target, /* module= */ NULL, /* hostname= */ NULL, &found);
+        (void) probe_targets_find(targets, target, /* module= */ NULL, /* hostname= */ NULL,
+                        /* with_target= */ NULL, &found);
         PROMISE(found == (*target ? &check : NULL));
         (void) probe_targets_free(targets);
 }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A key in a target's URL reaches its server, the node's files and their exports, and no other place."""
 
+import concurrent.futures
 import json
 import os
 import subprocess
@@ -16,6 +17,7 @@ KEY, OTHER_KEY, SHORT_KEY = "Zq83hVt0pLx29WmKd7Ra", "Hn47xRb2kWq95TzLc1Ve", "tul
 PATH = f"/v1/{KEY}/health?api_key={SHORT_KEY}&page=2"
 MASKED = "/v1/***/health?api_key=***&page=2"
 TIMING = "confirm-delay=200ms,gather=0,calm=0"
+OF_PROBES = ("since", "detail", "dissent", "response_time", "stale_since", "stale_reason")
 FAST = ("--interval", "1s", "--timeout", "1s")
 
 
@@ -80,6 +82,8 @@ def test_a_masked_target_is_written_back() -> None:
         node.quctl("check", "add", "http", "api", url + PATH, "--interval", "1h")
         again = node.quctl("check", "add", "http", "api", url + PATH, "--interval", "1h", check=False)
         assert "already has these settings" in again.stderr, again
+        again = node.quctl("check", "add", "http", "api", url + PATH.replace(SHORT_KEY, "rose"), check=False)
+        assert "quctl check edit api --target" in again.stderr, again
         for edit in (("--target", url + MASKED), ("--target", url + MASKED + "0"), ("--proxy", "http://127.0.0.1:1")):
             node.quctl("check", "edit", "api", *edit)
         assert stored_target(node, "api") == url + PATH + "0"
@@ -112,7 +116,32 @@ def test_probe_tells_keys_apart() -> str | None:
             assert "\nprobe_success 1\n" in probe(f"{url}/{KEY}")[1]
             assert "\nprobe_success 0\n" in probe(f"{url.removeprefix('http://')}/{OTHER_KEY}")[1]
             assert probe(f"{url}/{KEY}x")[0] == 404
+            assert probe(f"{url}/{KEY}?{'x' * 9000}")[0] == 404
+            with concurrent.futures.ThreadPoolExecutor(8) as pool:
+                answers = list(pool.map(probe, [f"{url}/{KEY}", f"{url}/{OTHER_KEY}", "up"] * 8))
+            assert ["\nprobe_success 1\n" in text for _, text in answers] == [True, False, True] * 8, answers
+            assert {status for status, _ in answers} == {200}
     return None
+
+
+def test_nothing_on_the_bus_depends_on_a_key() -> None:
+    """Otherwise a local user could test guesses at it without the daemon."""
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "http", "api", "http://ann:plum@127.0.0.1:9" + PATH, "--interval", "1h")
+        node.quctl("check", "disable", "api")
+
+        def shown() -> Any:
+            row = json.loads(node.quctl("--json=short", "check", "list", "api").stdout)[0]
+            return {name: value for name, value in row.items() if isinstance(value, str) and name not in OF_PROBES}
+
+        def is_found(target: str) -> bool:
+            return MASKED in bus(node, "QueryChecks", "a{sv}", "1", "target", "s", target)
+
+        before = shown()
+        assert is_found("http://ann:plum@127.0.0.1:9" + PATH) and is_found("http://ann:wrong@127.0.0.1:9" + PATH)
+        node.quctl("check", "edit", "api", "--target", "http://***@127.0.0.1:9" + PATH.replace(SHORT_KEY, "rose"))
+        assert shown() == before and not is_found("http://ann:plum@127.0.0.1:9" + PATH)
 
 
 def begin_outage(node: Node) -> tuple[HttpTarget, Webhook]:

@@ -96,6 +96,8 @@ int client_read(Client *client, const char *method, GPtrArray **ret, ClientError
 /* Returns the checks that the text can mean as ID, name or start of an ID, or the first few of them.
  * Waits. */
 int client_find_checks(Client *client, const char *text, GPtrArray **ret, ClientError *reterr);
+/* The arguments of QueryChecks() for the checks with this whole target. The caller frees. */
+char *client_target_query(const char *target);
 const ObjectType *client_type(const char *method);
 
 /* ---- the live copy ----

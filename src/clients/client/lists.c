@@ -238,6 +238,12 @@ int client_read(Client *client, const char *method, GPtrArray **ret, ClientError
         return r;
 }
 
+char *client_target_query(const char *target) {
+        g_autofree char *query = client_arguments("target", target, NULL);
+
+        return g_strdup_printf("{\"query\":%s}", query);
+}
+
 int client_find_checks(Client *client, const char *text, GPtrArray **ret, ClientError *reterr) {
         g_autofree char *json = client_arguments("text", text, NULL);
         _cleanup_(answer_freep) Answer *answer = NULL;

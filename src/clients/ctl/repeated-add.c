@@ -30,6 +30,7 @@ static const Family families[] = {
 };
 
 typedef struct Repeat {
+        Client *client;
         const Verb *verb, *edit;
         const Arguments *typed;
         const Family *family;
@@ -53,6 +54,7 @@ static void find_existing(Client *client, Repeat *repeat) {
         const DocumentList *list = document_list_of(repeat->family->type->name);
         _cleanup_(client_error_done) ClientError ignored = {};
 
+        repeat->client = client;
         if (repeat->family->list_method)
                 (void) client_read(client, repeat->family->list_method, &repeat->rows, &ignored);
         else
@@ -93,14 +95,22 @@ typedef enum Comparison {
         COMPARISON_SECRET /* the value contains a login or a key, so it is not shown, and may be the same */
 } Comparison;
 
-/* The daemon has masked the keys of the existing target. */
-static bool has_same_keys(const CheckInfo *existing, const Check *wanted) {
+/* Only the daemon knows the keys of the existing target. It does not compare logins. */
+static bool has_same_keys(const Repeat *repeat, const Check *wanted) {
+        const Check *existing = repeat->existing;
         g_autofree char *shown = check_target_masked(wanted),
                         *without_login = check_target_without_login(wanted);
+        g_autofree char *json = client_target_query(wanted->target);
+        _cleanup_(client_error_done) ClientError ignored = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
 
-        return g_strcmp0(without_login, wanted->target) == 0 &&
-               g_strcmp0(shown, existing->check.target) == 0 &&
-               check_shows_keys_of(&existing->check, existing->key_digest, wanted->target);
+        if (g_strcmp0(without_login, wanted->target) != 0 || g_strcmp0(shown, existing->target) != 0 ||
+                        client_call(repeat->client, "QueryChecks", json, &answer, &ignored) < 0)
+                return false;
+        FOREACH (const CheckInfo, row, answer->checks)
+                if (g_str_equal(row->check.id, existing->id))
+                        return true;
+        return false;
 }
 
 /* text or list: the typed value. A value that cannot be compared counts as different. */
@@ -133,7 +143,8 @@ static Comparison compare(const Repeat *repeat, const char *name, const char *te
         secret_mask(type, masked);
         if (!object_field_equal(field, wanted, masked))
                 comparison = COMPARISON_SECRET;
-        if (field == object_field(&check_type, "target") && has_same_keys(repeat->existing, wanted))
+        if (comparison == COMPARISON_SECRET && field == object_field(&check_type, "target") &&
+                        has_same_keys(repeat, wanted))
                 comparison = COMPARISON_EQUAL;
         (void) object_free(type, wanted);
         (void) object_free(type, masked);

@@ -180,11 +180,11 @@ static unsigned fit_of(const Check *check, const char *target, const char *modul
         return kind == NO_KIND || fit & (FIT_NAME | FIT_FAMILY | FIT_TAG) ? fit : 0;
 }
 
-/* The daemon masks the keys in a target, so only their digest tells such checks apart. */
-static bool has_masked_target(const CheckInfo *info, const char *masked, const char *target) {
-        g_autofree char *key = key_of(masked), *own_key = key_of(info->check.target ?: "");
-
-        return check_shows_keys_of(&info->check, info->key_digest, target) && g_str_equal(key, own_key);
+static bool is_listed(const CheckInfo *check, const GPtrArray *rows) {
+        FOREACH (const CheckInfo, row, rows)
+                if (g_str_equal(row->check.id, check->check.id))
+                        return true;
+        return false;
 }
 
 static GPtrArray *find_by_key(const ProbeTargets *targets, const char *target) {
@@ -209,7 +209,7 @@ static void consider(Choice *choice, const CheckInfo *candidate, unsigned fit) {
 }
 
 int probe_targets_find(const ProbeTargets *targets, const char *target, const char *module,
-                const char *hostname, const CheckInfo **ret) {
+                const char *hostname, const GPtrArray *with_target, const CheckInfo **ret) {
         g_autofree char *masked = url_mask_keys(target);
         const GPtrArray *same = find_by_key(targets, target);
         const GPtrArray *alike = g_str_equal(masked, target) ? NULL : find_by_key(targets, masked);
@@ -218,7 +218,7 @@ int probe_targets_find(const ProbeTargets *targets, const char *target, const ch
         FOREACH (const CheckInfo, candidate, same)
                 consider(&choice, candidate, fit_of(&candidate->check, target, module, hostname));
         FOREACH (const CheckInfo, candidate, alike)
-                if (has_masked_target(candidate, masked, target))
+                if (is_listed(candidate, with_target))
                         consider(&choice, candidate, fit_of(&candidate->check, masked, module, hostname));
         if (!choice.best)
                 return -ENOENT;

@@ -2,9 +2,12 @@
 #include "http/scrapes.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "base/limits.h"
+#include "base/names.h"
 #include "base/text.h"
+#include "base/url-mask.h"
 #include "client/connection.h"
 #include "http/exposition.h"
 #include "http/metrics.h"
@@ -17,12 +20,14 @@
 #define PAUSE_MIN_CHECKS 100
 #define PROBES_PER_CALL 250
 
-typedef enum Step { STEP_NONE, STEP_LIVE_COPY, STEP_MEASUREMENTS } Step;
+typedef enum Step { STEP_NONE, STEP_LIVE_COPY, STEP_MEASUREMENTS, STEP_KEYS } Step;
 
 struct Scrapes {
         ClientLoop *loop;
         GQueue for_metrics; /* of Request */
         GQueue for_probe;
+        GQueue for_keys; /* their targets have keys, which the daemon compares in turn */
+        GQueue asked;    /* at most one of those */
 
         Step step;
         usec_t began_usec;
@@ -64,7 +69,7 @@ static void respond_metrics(Scrapes *scrapes, Request *request) {
         request_respond(request, SOUP_STATUS_OK, METRICS_CONTENT_TYPE, scrapes->text);
 }
 
-static void respond_probe(Scrapes *scrapes, Request *request) {
+static void respond_probe(Scrapes *scrapes, Request *request, const GPtrArray *with_target) {
         const Metrics metrics = metrics_of(scrapes);
         const char *target = request_parameter(request, "target");
         g_autoptr(GBytes) body = NULL;
@@ -75,7 +80,7 @@ static void respond_probe(Scrapes *scrapes, Request *request) {
         if (!scrapes->targets)
                 scrapes->targets = probe_targets_new(metrics.checks);
         r = probe_targets_find(scrapes->targets, target, request_parameter(request, "module"),
-                        request_parameter(request, "hostname"), &check);
+                        request_parameter(request, "hostname"), with_target, &check);
         if (r == -ENOTUNIQ)
                 return request_respond_text(request, SOUP_STATUS_CONFLICT,
                                 "Several checks have this target. Use the name of a check as the target, or "
@@ -98,22 +103,69 @@ static void respond_probe(Scrapes *scrapes, Request *request) {
         request_respond(request, SOUP_STATUS_OK, METRICS_CONTENT_TYPE, body);
 }
 
-static void respond_to_all(Scrapes *scrapes) {
-        while (scrapes->for_metrics.head)
-                respond_metrics(scrapes, scrapes->for_metrics.head->data);
-        while (scrapes->for_probe.head)
-                respond_probe(scrapes, scrapes->for_probe.head->data);
-}
-
 static void fail_all(Scrapes *scrapes, const char *problem) {
+        GQueue *const queues[] = { &scrapes->for_metrics, &scrapes->for_probe, &scrapes->for_keys,
+                &scrapes->asked };
         g_autofree char *text = g_strconcat(problem, "\n", NULL);
 
         scrapes->step = STEP_NONE;
         scrapes->expiry_usec = scrapes->pause_end_usec = 0;
+        for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
+                while (queues[i]->head)
+                        request_respond_text(queues[i]->head->data, SOUP_STATUS_SERVICE_UNAVAILABLE, text);
+}
+
+/* ---- targets with keys ---- */
+
+static void proceed(Scrapes *scrapes);
+static void on_keys(void *userdata, const ClientError *error, const Answer *answer);
+
+static void ask_keys(Scrapes *scrapes) {
+        Request *request = scrapes->for_keys.head->data;
+        g_autofree char *arguments = client_target_query(request_parameter(request, "target"));
+
+        scrapes->step = STEP_KEYS;
+        request_wait(request, &scrapes->asked);
+        client_ask(client_loop_client(scrapes->loop), "QueryChecks", arguments, on_keys, scrapes);
+        client_loop_wake(scrapes->loop);
+}
+
+static void on_keys(void *userdata, const ClientError *error, const Answer *answer) {
+        Scrapes *scrapes = userdata;
+
+        /* A daemon at LEVEL_MIN refuses the query, but masks no keys. */
+        if (error && g_strcmp0(error->name, BUS_ERROR_INVALID) != 0)
+                return fail_all(scrapes, error->text);
+        if (scrapes->asked.head)
+                respond_probe(scrapes, scrapes->asked.head->data, error ? NULL : answer->checks);
+        if (scrapes->for_keys.head)
+                return ask_keys(scrapes);
+
+        scrapes->step = STEP_NONE;
+        if (scrapes->for_metrics.head || scrapes->for_probe.head)
+                proceed(scrapes);
+}
+
+static bool needs_daemon(const Scrapes *scrapes, const char *target) {
+        g_auto(GStrv) keys = url_keys(target);
+
+        return *keys && metrics_of(scrapes).checks && strlen(target) <= TARGET_MAX_BYTES &&
+               g_utf8_validate(target, -1, NULL);
+}
+
+static void respond_to_all(Scrapes *scrapes) {
         while (scrapes->for_metrics.head)
-                request_respond_text(scrapes->for_metrics.head->data, SOUP_STATUS_SERVICE_UNAVAILABLE, text);
-        while (scrapes->for_probe.head)
-                request_respond_text(scrapes->for_probe.head->data, SOUP_STATUS_SERVICE_UNAVAILABLE, text);
+                respond_metrics(scrapes, scrapes->for_metrics.head->data);
+        while (scrapes->for_probe.head) {
+                Request *request = scrapes->for_probe.head->data;
+
+                if (needs_daemon(scrapes, request_parameter(request, "target")))
+                        request_wait(request, &scrapes->for_keys);
+                else
+                        respond_probe(scrapes, request, /* with_target= */ NULL);
+        }
+        if (scrapes->for_keys.head)
+                ask_keys(scrapes);
 }
 
 /* ---- a reading: the live copy, the counters, then the probes ---- */
@@ -200,11 +252,10 @@ void scrapes_changed(Scrapes *scrapes) {
 
 /* ---- requests ---- */
 
-static void serve(Scrapes *scrapes, Request *request, GQueue *queue) {
+static void proceed(Scrapes *scrapes) {
         Client *client = client_loop_client(scrapes->loop);
         const usec_t now = (usec_t) g_get_monotonic_time();
 
-        request_wait(request, queue);
         if (!client)
                 return fail_all(scrapes, client_loop_error(scrapes->loop));
         if (scrapes->step != STEP_NONE)
@@ -216,6 +267,11 @@ static void serve(Scrapes *scrapes, Request *request, GQueue *queue) {
         scrapes->began_usec = now;
         client_refresh(client);
         client_loop_wake(scrapes->loop);
+}
+
+static void serve(Scrapes *scrapes, Request *request, GQueue *queue) {
+        request_wait(request, queue);
+        proceed(scrapes);
 }
 
 void scrapes_serve_metrics(Scrapes *scrapes, Request *request) {

@@ -12,7 +12,6 @@
 #include "base/names.h"
 #include "base/text.h"
 #include "base/url-login.h"
-#include "base/url-mask.h"
 #include "bus/beat-servers.h"
 #include "bus/internal.h"
 #include "cluster/periods.h"
@@ -178,7 +177,6 @@ void *show_check(Bus *bus, const void *object) {
         copy_configuration(&check_type, info, check);
         g_free(info->check.target);
         info->check.target = check_target_masked(check);
-        info->key_digest = strstr(info->check.target, URL_MASK) ? check_key_digest(check) : NULL;
         info->check.interval = check->interval ?: check_interval(check);
         info->check.timeout = check_timeout(check);
         g_free(info->check.expect_status);

@@ -16,7 +16,6 @@
 #include "model/reason.h"
 
 #define STATUSES_DEFAULT "200-299"
-#define KEY_DIGEST_DIGITS 8
 
 DEFINE_STRTAB(check_state, CheckState, "unknown", "up", "down");
 DEFINE_STRTAB(starttls, Starttls, "none", "smtp", "imap", "pop3", "ldap", "postgres");
@@ -392,25 +391,4 @@ char **check_keys(const Check *check) {
         g_autofree char *target = check_target_without_login(check);
 
         return check->type == CHECK_EXEC ? text_keys(target) : url_keys(target);
-}
-
-/* The ID makes equal keys differ. The few digits tell checks apart, and fit too many texts to single out a
- * generated key. */
-char *check_key_digest(const Check *check) {
-        g_auto(GStrv) keys = check_keys(check);
-        g_autofree char *joined = NULL, *text = NULL, *hash = NULL;
-
-        if (!*keys)
-                return NULL;
-        joined = g_strjoinv("\n", keys);
-        text = g_strconcat(check->id ?: "", "\n", joined, NULL);
-        hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
-        return g_strndup(hash, KEY_DIGEST_DIGITS);
-}
-
-bool check_shows_keys_of(const Check *shown, const char *key_digest, const char *target) {
-        g_autofree char *digest = check_key_digest(
-                        &(Check){ .id = shown->id, .type = shown->type, .target = (char *) target });
-
-        return g_str_equal(digest ?: "", key_digest ?: "");
 }

@@ -150,9 +150,6 @@ bool check_probes_differently(const Check *a, const Check *b);
 char *check_target_masked(const Check *check);        /* for display: "***" replaces logins and keys */
 char *check_target_without_login(const Check *check); /* "***" replaces only logins */
 char **check_keys(const Check *check);
-/* With this, a client that has a whole target can compare it with the masked one. NULL: it has no keys. */
-char *check_key_digest(const Check *check);
-bool check_shows_keys_of(const Check *shown, const char *key_digest, const char *target);
 
 /* The mark "unstable" on a check whose target fails some of its requests: verdict/recent.h. */
 typedef enum Instability {

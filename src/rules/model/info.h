@@ -47,8 +47,7 @@ static inline bool doubt_is_stale(Doubt doubt) {
 }
 
 typedef struct CheckInfo {
-        Check check;      /* must be first */
-        char *key_digest; /* check_key_digest() */
+        Check check; /* must be first */
         CheckState state;
         usec_t since; /* CLOCK_REALTIME, like all instants here; 0: never */
         uint64_t ok;  /* fresh votes */
@@ -173,7 +172,6 @@ DECLARE_OBJECT(NodeInfo, node_info);
                         FIELD(CheckInfo, certificate_expires, FIELD_TIME),                                  \
                         FIELD(CheckInfo, certificate_warning, FIELD_TIME),                                  \
                         FIELD(CheckInfo, certificate_host, FIELD_STRING),                                   \
-                        FIELD(CheckInfo, key_digest, FIELD_STRING),                                         \
                         FIELD(CheckInfo, last_beat, FIELD_TIME),                                            \
                         FIELD(CheckInfo, beat_duration, FIELD_DURATION),                                    \
                         FIELD(CheckInfo, beat_message, FIELD_STRING),                                       \

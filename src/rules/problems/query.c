@@ -26,6 +26,7 @@ static const Field check_query_fields[] = {
         FIELD(CheckQuery, limit, FIELD_UINT),
         FIELD(CheckQuery, also, FIELD_STRV, .max = QUERY_ALSO_MAX),
         FIELD(CheckQuery, folded, FIELD_STRV, .max = QUERY_FOLDED_MAX),
+        FIELD(CheckQuery, target, FIELD_STRING, .max = TARGET_MAX_BYTES),
 };
 const ObjectType check_query_type = OBJECT_TYPE(CheckQuery, "query", check_query_fields);
 
@@ -91,7 +92,22 @@ bool check_query_knows_group(const CheckQuery *query) {
                g_str_equal(query->group, GROUP_NAME_MAINTENANCE);
 }
 
+static const char *skip_http(const char *target) {
+        return g_str_has_prefix(target, "http://") ? target + strlen("http://") : target;
+}
+
+/* No one may test a guess at a login. */
+static bool has_target(const Check *check, const char *target) {
+        g_autofree char *own = check_target_without_login(check);
+        g_autofree char *wanted = check_target_without_login(
+                        &(Check){ .type = check->type, .target = (char *) target });
+
+        return g_str_equal(skip_http(own), skip_http(wanted));
+}
+
 bool check_query_covers(const CheckQuery *query, const Check *check) {
+        if (text_is_set(query->target) && !has_target(check, query->target))
+                return false;
         return !query->tags || !*query->tags || strv_overlap(query->tags, check->tags);
 }
 

@@ -31,11 +31,12 @@ typedef struct CheckQuery {
         uint64_t limit;
         char **also;   /* IDs of checks that follow the page if they are not on it */
         char **folded; /* IDs of sections that take one place each, and list no checks */
+        char *target;  /* with its keys, which clients cannot compare themselves; others are ignored too */
 } CheckQuery;
 DECLARE_OBJECT(CheckQuery, check_query);
 
 bool check_query_knows_group(const CheckQuery *query);
-bool check_query_covers(const CheckQuery *query, const Check *check); /* by CheckQuery.tags */
+bool check_query_covers(const CheckQuery *query, const Check *check); /* by its tags and target */
 
 /* With ORDER_TAG, the checks that have the same first tag. The counts cover all of them, whatever the
  * states, the group, the search and the page are. */

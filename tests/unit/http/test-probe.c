@@ -76,8 +76,8 @@ static void test_targets(void) {
         targets = probe_targets_new(checks);
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 const CheckInfo *found = NULL;
-                const int r = probe_targets_find(
-                                targets, cases[i].target, cases[i].module, cases[i].hostname, &found);
+                const int r = probe_targets_find(targets, cases[i].target, cases[i].module,
+                                cases[i].hostname, /* with_target= */ NULL, &found);
 
                 g_assert_cmpstr(found ? found->check.name : NULL, ==, cases[i].name);
                 g_assert_cmpint(r, ==, cases[i].result);
