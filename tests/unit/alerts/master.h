@@ -168,6 +168,7 @@ static inline void master_lose_voters(Master *m) {
 
                 g_free(node->id);
                 node->id = g_strdup_printf("node-%u", i);
+                node->type = CHECK_NODE; /* the outage of another type is polled, which hides wake-ups */
                 fixture_put(&m->value, RECORD_CHECK, check_copy(node));
                 master_flip(m, node->id, CHECK_DOWN);
                 (void) check_free(node);
