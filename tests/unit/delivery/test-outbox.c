@@ -1095,6 +1095,23 @@ static void test_down_is_next_after_the_pause(void) {
         finish();
 }
 
+/* Another process may just have sent a message that this one has never seen. */
+static void test_missed_values_begin_a_pause(void) {
+        start();
+        outbox = outbox_free(outbox);
+        outbox = outbox_new(/* gather_usec= */ 10 * SEC);
+        outbox_set_master(outbox, true, BOOT);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("hook", true));
+        outbox_missed_values(outbox, BOOT);
+        flip(CHECK, CHECK_DOWN);
+        outbox_tick(outbox, BOOT + 10 * SEC - 1);
+        EXPECT();
+        g_assert_cmpuint(outbox_next_deadline(outbox), ==, BOOT + 10 * SEC);
+        outbox_tick(outbox, BOOT + 10 * SEC);
+        EXPECT("START hook DOWN webhook 1");
+        finish();
+}
+
 static void test_warnings_fill_no_backlog_for_down(void) {
         Alert *alert = fixture_discord("hook", true);
 
@@ -1125,6 +1142,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/delivery/outbox/retry", test_a_retry_waits_for_its_time);
         g_test_add_func("/delivery/outbox/wrong-clock", test_a_clock_that_was_wrong_delays_nothing);
         g_test_add_func("/delivery/outbox/new-master", test_a_new_master_goes_on_with_the_plan);
+        g_test_add_func("/delivery/outbox/missed-values", test_missed_values_begin_a_pause);
         g_test_add_func("/delivery/outbox/order", test_a_pair_keeps_its_order);
         g_test_add_func("/delivery/outbox/pairs-side-by-side", test_pairs_do_not_wait_for_each_other);
         g_test_add_func("/delivery/outbox/limit-per-alert", test_one_alert_has_so_many_attempts_in_flight);
