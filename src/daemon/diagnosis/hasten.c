@@ -119,8 +119,9 @@ void hastener_ask(Hastener *hastener, const char *id_or_name, Call *call) {
                 call_fail(call, CHANGE_REFUSED, "The check \"%s\" is disabled. Enable it first.",
                                 check->name);
         else if (!status.quorum) {
-                g_autofree char *refusal = refusal_without_quorum(core_consensus(hastener->local->core),
-                                now_boottime(), "A probe cannot change the state.");
+                g_autofree char *refusal = refusal_without_quorum(
+                                consensus_census(core_consensus(hastener->local->core), now_boottime()),
+                                "A probe cannot change the state.");
 
                 call_fail(call, CHANGE_NO_QUORUM, "%s", refusal);
         } else if (hastener->inquiries->len >= EXPLAIN_AT_ONCE)

@@ -321,8 +321,9 @@ static void route_test(TestMessages *tests, Request *request) {
 
         request->asker = local_node_id(local);
         if (!*master) {
-                g_autofree char *refusal = refusal_without_quorum(core_consensus(local->core),
-                                now_boottime(), "No test notification was sent.");
+                g_autofree char *refusal = refusal_without_quorum(
+                                consensus_census(core_consensus(local->core), now_boottime()),
+                                "No test notification was sent.");
 
                 call_fail(request->caller, CHANGE_NO_QUORUM, "%s", refusal);
         } else if (local_is_master(local)) {

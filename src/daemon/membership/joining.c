@@ -510,7 +510,8 @@ static void start_first(Joining *joining) {
                         joining);
         if (!*local_master(local)) {
                 g_autofree char *refusal = refusal_without_quorum(
-                                core_consensus(local->core), now_boottime(), REFUSAL_NO_CHANGE);
+                                consensus_census(core_consensus(local->core), now_boottime()),
+                                REFUSAL_NO_CHANGE);
 
                 addition_failed(addition, CHANGE_NO_QUORUM, refusal);
                 return;

@@ -118,8 +118,10 @@ void forwarding_retry(Consensus *c, const char *id) {
 }
 
 static ChangeAnswer *give_up(const Consensus *c, const Request *request) {
-        g_autofree char *text = request->maybe_done ? refusal_without_confirmation(c, c->now)
-                                                    : refusal_without_quorum(c, c->now, REFUSAL_NO_CHANGE);
+        g_autofree char *text = request->maybe_done
+                                                ? refusal_without_confirmation(consensus_census(c, c->now))
+                                                : refusal_without_quorum(consensus_census(c, c->now),
+                                                                  REFUSAL_NO_CHANGE);
 
         return make_answer(c, request->change->id,
                         request->maybe_done ? CHANGE_UNKNOWN_OUTCOME : CHANGE_NO_QUORUM, text);

@@ -3,35 +3,6 @@
 
 #include "base/majority.h"
 
-/* What this node sees of the voters. */
-typedef struct Census {
-        size_t n_voters, n_live, n_counted;
-        /* A live one that does not count, preferably for its disk. NULL: there is none. */
-        const Peer *uncounted;
-        PeerLife life; /* of that one */
-} Census;
-
-static Census take_census(const Consensus *c, usec_t now) {
-        const Value *value = consensus_committed(c);
-        Census census = { .n_voters = value_n_voters(value) };
-
-        for (size_t i = 0; i < census.n_voters; i++) {
-                PeerLife life;
-
-                consensus_peer_life(c, now, value_voter(value, i), &life);
-                if (!life.live)
-                        continue;
-                census.n_live++;
-                if (life.problem == PEER_PROBLEM_NONE)
-                        census.n_counted++;
-                else if (census.life.problem != PEER_PROBLEM_DISK) {
-                        census.uncounted = value_peer(value, value_voter(value, i));
-                        census.life = life;
-                }
-        }
-        return census;
-}
-
 /* " Node alpha does not count: its disk is full or failing, …", or "". */
 static char *describe_uncounted(const Census *census) {
         g_autofree char *problem = NULL, *remedy = NULL;
@@ -43,8 +14,7 @@ static char *describe_uncounted(const Census *census) {
         return g_strdup_printf(" Node %s does not count: %s.", peer_name(census->uncounted), problem);
 }
 
-char *refusal_without_quorum(const Consensus *c, usec_t now, const char *consequence) {
-        const Census census = take_census(c, now);
+char *refusal_without_quorum(Census census, const char *consequence) {
         const size_t needed = majority_of(census.n_voters);
         g_autofree char *uncounted = describe_uncounted(&census);
 
@@ -56,8 +26,7 @@ char *refusal_without_quorum(const Consensus *c, usec_t now, const char *consequ
                         uncounted, consequence);
 }
 
-char *refusal_without_confirmation(const Consensus *c, usec_t now) {
-        const Census census = take_census(c, now);
+char *refusal_without_confirmation(Census census) {
         g_autofree char *uncounted = describe_uncounted(&census);
 
         return g_strdup_printf(

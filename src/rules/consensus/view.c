@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "consensus/refusal.h"
 #include "consensus/state.h"
 
 #define REPORT_AGAIN_USEC (10 * USEC_PER_MINUTE) /* that two hosts use one identity */
@@ -458,4 +459,25 @@ void view_value(Consensus *c, const char *from, const Offer *offer) {
         stamped = (Stamped){ at, value };
         replication_show(c, &stamped);
         c->shown_is_fetched = true;
+}
+
+Census consensus_census(const Consensus *c, usec_t now) {
+        const Value *value = consensus_committed(c);
+        Census census = { .n_voters = value_n_voters(value) };
+
+        for (size_t i = 0; i < census.n_voters; i++) {
+                PeerLife life;
+
+                consensus_peer_life(c, now, value_voter(value, i), &life);
+                if (!life.live)
+                        continue;
+                census.n_live++;
+                if (life.problem == PEER_PROBLEM_NONE)
+                        census.n_counted++;
+                else if (census.life.problem != PEER_PROBLEM_DISK) {
+                        census.uncounted = value_peer(value, value_voter(value, i));
+                        census.life = life;
+                }
+        }
+        return census;
 }

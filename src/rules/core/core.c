@@ -374,7 +374,7 @@ static bool decide_edits(Core *core, Instant now) {
                 if (want.result->outcome == CHANGE_NO_QUORUM) {
                         g_free(want.result->text);
                         want.result->text = refusal_without_quorum(
-                                        core->consensus, now.boottime, REFUSAL_NO_CHANGE);
+                                        consensus_census(core->consensus, now.boottime), REFUSAL_NO_CHANGE);
                 }
                 effect = core_emit(core, CORE_EDITED);
                 effect->number = want.number;
