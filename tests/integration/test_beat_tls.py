@@ -80,6 +80,20 @@ def test_an_outbound_only_node_that_is_left_alone() -> None:
                                         job["pin"], url], timeout=SECONDS) == b"OK"
 
 
+def test_no_line_is_printed_without_a_pin() -> None:
+    """--quiet needs no pin, so the cluster has no key when it loses its quorum."""
+    with Cluster(2) as cluster:
+        node, other = cluster.up().nodes
+        node.quctl("--quiet", "check", "add", "beat", "job", "--every", "1d", "--new-token")
+        other.kill()
+        wait_for("no quorum", lambda: node.quctl("status", check=False).returncode == 4)
+        refused = node.quctl("check", "urls", "job", check=False)
+        assert (refused.returncode, refused.stdout) == (4, "") and "Cannot get the key" in refused.stderr, refused
+        other.start()
+        cluster.settled()
+        assert pin_of(node)
+
+
 def test_the_port():
     port, hello = harness.free_port(), client_hello()
     with Cluster(1) as cluster, serving(cluster.up().nodes[0], "127.0.0.1", port):

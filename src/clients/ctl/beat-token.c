@@ -14,6 +14,7 @@
 #include "cluster/beat-url.h"
 #include "ctl/beat-commands.h"
 #include "ctl/beat-job.h"
+#include "ctl/call.h"
 #include "ctl/confirm.h"
 #include "ctl/fields.h"
 #include "ctl/id-prefix.h"
@@ -221,32 +222,34 @@ static bool has_beat_url(Context *context) {
         return client_read_node(context->client, &node, &ignored) >= 0 && text_is_set(node->beat_url);
 }
 
-/* The cluster gets its key when a pin is first needed. NULL: the URLs are used as they are. */
-static char *obtain_pin(Context *context, char *const *urls) {
+/* The cluster gets its key when a pin is first needed. ret: NULL if beat_url decides about encryption.
+ * Otherwise no line is printed without a pin, because it would stay in a crontab for years. */
+static ExitStatus obtain_pin(Context *context, char *const *urls, char **ret) {
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *route = NULL;
         int r;
 
-        if (g_str_has_prefix(urls[0], "https:"))
-                return NULL;
-        r = read_route(context, &route, &error);
-        if (r >= 0 && has_beat_url(context)) { /* it may name a proxy, which lacks the key */
-                warn("With the setting beat_url, these beats are not encrypted, and find no other node. "
-                     "Unless it names a proxy, run \"quctl cluster edit --beat-url=\", and then "
-                     "\"quctl check urls\".");
-                return NULL;
+        if (has_beat_url(context)) { /* it may name a proxy, which lacks the key */
+                if (!g_str_has_prefix(urls[0], "https:"))
+                        warn("With the setting beat_url, these beats are not encrypted, and find no other "
+                             "node. Unless it names a proxy, run \"quctl cluster edit --beat-url=\", and "
+                             "then \"quctl check urls\".");
+                *ret = NULL;
+                return STATUS_DONE;
         }
+        r = read_route(context, &route, &error);
         if (r >= 0 && !text_is_set(route->pin)) {
                 r = client_call(context->client, "CreateBeatKey", "{}", /* ret= */ NULL, &error);
                 if (r >= 0)
                         r = read_route(context, &route, &error);
         }
-        if (r >= 0)
-                return TAKE_PTR(route->pin);
-        warn("These lines have no pin, so the beats are not encrypted. %s "
-             "Then print the lines again with \"quctl check urls\".",
-                        error.text);
-        return NULL;
+        if (r < 0)
+                return fail(error_status(&error),
+                                "Cannot get the key that encrypts the beats. %s Then print the lines with "
+                                "\"quctl check urls\".",
+                                error.text);
+        *ret = TAKE_PTR(route->pin);
+        return STATUS_DONE;
 }
 
 /* If the check cannot be read, the result has only the given name and ID, so that the token is not lost. */
@@ -297,11 +300,11 @@ static char *advice_for(const Context *context, char *const *urls, Obstacle obst
 
 /* answer: to the change; empty if there was none. */
 static void print_json(Context *context, const Answer *answer, const Check *check, char *token, char **urls,
-                Obstacle obstacle) {
+                char *pin, Obstacle obstacle) {
         static const char *const members[] = { "id", "version", "token", "url", "command", "advice",
                 "terminal_command", "urls", "server_commands", "pin", "url_file", "job", NULL };
         const size_t n_omitted = text_is_set(answer->id) ? 0 : answer->version > 0 ? 1 : 2;
-        g_autofree char *pin = obtain_pin(context, urls), *url_file = beat_url_file(urls, pin);
+        g_autofree char *url_file = beat_url_file(urls, pin);
         g_autofree char *advice = advice_for(context, urls, obstacle);
         g_autofree char *command = beat_command_with_curl(urls, pin);
         g_autofree char *server_commands = beat_commands_for_server(urls, pin);
@@ -334,8 +337,8 @@ static void print_advice(const Context *context, char *const *urls, Obstacle obs
                                 stream);
 }
 
-static void print_for_server(Context *context, char *const *urls, Obstacle obstacle) {
-        g_autofree char *pin = obtain_pin(context, urls), *commands = beat_commands_for_server(urls, pin);
+static void print_for_server(Context *context, char *const *urls, const char *pin, Obstacle obstacle) {
+        g_autofree char *commands = beat_commands_for_server(urls, pin);
 
         if (!context->quiet)
                 (void) puts("\nOn the server, install the package quptime-beat, and paste these lines as "
@@ -391,8 +394,9 @@ static void print_lines_for_script(
                         timer_advice, word);
 }
 
-static void print_for_job(Context *context, const Check *check, char *const *urls, Obstacle obstacle) {
-        g_autofree char *pin = obtain_pin(context, urls), *url = text_escape(urls[0]);
+static void print_for_job(Context *context, const Check *check, char *const *urls, const char *pin,
+                Obstacle obstacle) {
+        g_autofree char *url = text_escape(urls[0]);
 
         if (is_for_people(context))
                 print_lines_for_script(context, check, urls, pin);
@@ -401,39 +405,51 @@ static void print_for_job(Context *context, const Check *check, char *const *url
         (void) printf("\nIf a program takes only a URL, give it this one.\n\n  %s\n", url);
 }
 
-void beat_token_print(
+ExitStatus beat_token_print(
                 Context *context, const Arguments *arguments, const Answer *answer, const char *id_or_name) {
         const bool is_for_server = arguments_bool(arguments, FLAG_FOR_SERVER);
         const char *name = is_new_check(context) ? arguments_word(arguments, 0)
                                                  : confirm_subject(context, id_or_name);
         _cleanup_(check_freep) Check *check = NULL;
         g_auto(GStrv) urls = NULL;
+        g_autofree char *pin = NULL;
         Obstacle obstacle;
+        ExitStatus status;
 
         if (context->quiet && context->json == JSON_OFF && !is_for_server) {
                 (void) puts(context->new_token);
-                return;
+                return STATUS_DONE;
         }
         check = read_check(context, id_or_name, name);
         urls = urls_of_check(context, check, context->new_token, &obstacle);
+        status = obtain_pin(context, urls, &pin);
+        if (status != STATUS_DONE)
+                return status;
+
         if (context->json != JSON_OFF)
-                print_json(context, answer, check, context->new_token, urls, obstacle);
+                print_json(context, answer, check, context->new_token, urls, pin, obstacle);
         else if (is_for_server)
-                print_for_server(context, urls, obstacle);
+                print_for_server(context, urls, pin, obstacle);
         else
-                print_for_job(context, check, urls, obstacle);
+                print_for_job(context, check, urls, pin, obstacle);
+        return STATUS_DONE;
 }
 
-void beat_token_print_again(Context *context, const Check *check, bool is_for_server) {
+ExitStatus beat_token_print_again(Context *context, const Check *check, bool is_for_server) {
         g_autofree char *pin = NULL, *lines = NULL;
         g_auto(GStrv) urls = NULL;
         Obstacle obstacle;
+        ExitStatus status;
 
         urls = urls_of_check(context, check, check->token, &obstacle);
-        if (context->json != JSON_OFF)
-                return print_json(context, &(Answer){}, check, check->token, urls, obstacle);
+        status = obtain_pin(context, urls, &pin);
+        if (status != STATUS_DONE)
+                return status;
+        if (context->json != JSON_OFF) {
+                print_json(context, &(Answer){}, check, check->token, urls, pin, obstacle);
+                return STATUS_DONE;
+        }
 
-        pin = obtain_pin(context, urls);
         lines = is_for_server ? beat_commands_for_server(urls, pin) : beat_url_file(urls, pin);
         (void) fputs(lines, stdout);
         (void) fflush(stdout);
@@ -442,4 +458,5 @@ void beat_token_print_again(Context *context, const Check *check, bool is_for_se
         /* Only on a terminal, because a log of the standard error must not get the token. */
         if (!context->quiet && !is_for_server && is_for_people(context))
                 print_curl_line(urls, pin, stderr);
+        return STATUS_DONE;
 }

@@ -14,8 +14,8 @@ bool beat_token_is_wanted(const Flag *flags, const Arguments *arguments);
 /* If so, sets context->new_token, and appends the fields that the options set. */
 ExitStatus beat_token_generate(Context *context, const Arguments *arguments, GString *json);
 /* Prints the commands that send a beat. With --quiet, prints only the token, or only the commands for the
- * server. With --json, the object includes the answer to the change. */
-void beat_token_print(
+ * server. With --json, the object includes the answer to the change. Fails without a pin. */
+ExitStatus beat_token_print(
                 Context *context, const Arguments *arguments, const Answer *answer, const char *id_or_name);
 /* Prints only the URL file, or the commands for the server. check: with its token in clear. */
-void beat_token_print_again(Context *context, const Check *check, bool is_for_server);
+ExitStatus beat_token_print_again(Context *context, const Check *check, bool is_for_server);

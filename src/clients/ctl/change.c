@@ -161,7 +161,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
                 confirm_phrase(context, "its messages show times in %s; --time-zone sets another zone",
                                 zone);
         if (context->new_token)
-                beat_token_print(context, arguments, answer, answer->id);
+                return beat_token_print(context, arguments, answer, answer->id);
         return status;
 }
 
@@ -216,7 +216,7 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
                 return status;
         print_done(context, answer, id_or_name);
         if (context->new_token)
-                beat_token_print(
+                return beat_token_print(
                                 context, arguments, answer, arguments_text(arguments, "name") ?: id_or_name);
         return status;
 }

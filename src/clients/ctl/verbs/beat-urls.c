@@ -53,8 +53,7 @@ static ExitStatus run_urls(Context *context, const Arguments *arguments) {
         if (!text_is_set(check->token))
                 return fail(STATUS_FAILED,
                                 "This check has no token. Run \"quctl check edit %s --new-token\".", word);
-        beat_token_print_again(context, check, arguments_bool(arguments, "for-server"));
-        return STATUS_DONE;
+        return beat_token_print_again(context, check, arguments_bool(arguments, "for-server"));
 }
 
 static const Flag urls_flags[] = {
