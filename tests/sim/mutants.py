@@ -296,6 +296,8 @@ MUTANTS = {
         "alerts/account.c", "!holds_wait_by_all_clocks(holds, (usec_t) excuse.time.end * USEC_PER_SEC)", "false"),
     "a known cause is never examined again": (
         "alerts/causes.c", "MIN(LOOK_AGAIN_USEC, holds->timing->grace)", "0"),
+    "CANNOT PROBE does not await a returning voter": (
+        "alerts/withhold.c", "if (awaits_returning_voter(withholder, holds, check))", "if (false)"),
     "a repeated vote wakes no rule": (
         "alerts/holds.c", "holds_wake_at(holds, holds->now + VOTES_POLL_USEC);", ";"),
     "a lost verdict wakes no rule": (

@@ -5,6 +5,7 @@
 
 #include "alerts/causes.h"
 #include "base/text.h"
+#include "cluster/voters.h"
 #include "config/own-host.h"
 #include "verdict/certificates.h"
 #include "verdict/pace.h"
@@ -144,6 +145,30 @@ static bool is_off_with_node(Holds *holds, const Candidate *candidate) {
                alert_knows_cause(holds, candidate->alert, candidate->check);
 }
 
+/* A node that returns may abstain before any vote on the node itself shows its return. So if a voter is down
+ * but votes, one round first shows whether it is still down. */
+static bool awaits_returning_voter(Withholder *withholder, Holds *holds, const Check *check) {
+        const Voters voters = check_voters(holds->value, check);
+        bool awaits = false;
+
+        for (size_t i = 0; i < value_n_voters(holds->value); i++) {
+                const char *node_id = value_voter(holds->value, i);
+                const Check *node = value_object(holds->value, RECORD_CHECK, node_id);
+                const Incident *outage = value_incident(holds->value, node_id);
+                g_autofree char *key = NULL;
+
+                if (!node || !outage || outage->phase != INCIDENT_OPEN || !voters_include(voters, (int) i) ||
+                                verdict_lacks_vote(withholder->verdict, check->id, node_id, withholder->now))
+                        continue;
+                key = g_strconcat(outage->id, " return", NULL);
+                withholder_ask_round(withholder, node, key);
+                awaits |= awaits_round(withholder, node, key);
+        }
+        if (awaits)
+                holds_wake_on_round(holds);
+        return awaits;
+}
+
 static HoldKind confirm_reminder(Withholder *withholder, Holds *holds, const Candidate *candidate) {
         g_autofree char *key = NULL;
 
@@ -259,6 +284,8 @@ HoldKind withhold_find(Withholder *withholder, Holds *holds, const Candidate *ca
                         return HOLD_AWAITS_VOTES;
                 if (alert_knows_cause(holds, alert, check))
                         return HOLD_NODES_DOWN;
+                if (awaits_returning_voter(withholder, holds, check))
+                        return HOLD_AWAITS_VOTES;
                 break;
         case NOTICE_PROBED_AGAIN:
                 if (awaits_other_verdicts(holds, incident, candidate->has_unprobed))

@@ -57,6 +57,9 @@ static void test_dead_voter_abstains(void) {
         master_lose_voters(&m);
         master_observe(&m, "node-1", CHECK, OBSERVATION_ABSTAINED, /* round= */ 0);
         master_wait(&m, MINUTE);
+        g_assert_true(verdict_is_deciding(m.verdict, "node-1")); /* it may have returned */
+        g_assert_false(master_has_sent(&m, NOTICE_CANNOT_PROBE));
+        master_wait(&m, 30 * SEC); /* that round stays unanswered */
         g_assert_true(master_has_sent(&m, NOTICE_CANNOT_PROBE));
 }
 
