@@ -14,14 +14,12 @@ import shlex
 import shutil
 import signal
 import socket
-import ssl
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 import harness
 from harness import BUILD, QUCTL, QUPTIMED, Cluster, wait_for
 from sql_mocks import Mock, MySqlMock, PostgresMock, make_certificate
-from tls_servers import Servers
 
 PROGRAM = BUILD / "src" / "sql-client" / "quptime-probe"
 EXEC_PROGRAM = shlex.join(["exec", str(PROGRAM)])
@@ -175,14 +173,6 @@ def test_an_unknown_certificate_fails_only_a_check_that_has_verified_one():
             edit("--ca", "")
             prober.expect_vote(f"failed: {unknown}")
             prober.node.stop()
-
-
-def test_an_expired_certificate_fails_also_if_it_is_unknown():
-    with Prober() as prober, Servers() as files:
-        files.issue("old", end=-1)
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(files.dir / "old.crt", files.dir / "old.key")
-        prober.expect("failed: TLS: ", "postgres", PostgresMock(PostgresMock.collect_password, context))
 
 
 def test_mysql_is_verified_if_it_names_no_method():

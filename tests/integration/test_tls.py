@@ -3,11 +3,14 @@
 
 import json
 import signal
+import ssl
 import types
 
 import harness
 from harness import Cluster, Failure, SmtpReceiver, wait_for
 from test_http import assert_metric
+from sql_mocks import PostgresMock
+from test_login import Prober
 from tls_servers import Certificate, Servers
 
 from cryptography import x509
@@ -298,6 +301,14 @@ def test_expiring_and_renewed_once_each():
         servers.stop()  # a repeat would be sent before this DOWN
         wait_for("DOWN", lambda: any("DOWN" in subject for subject in smtp.subjects()[n_mails:]), 60)
         assert len(smtp.subjects("EXPIRING")) == len(smtp.subjects("RENEWED")) == 1, smtp.subjects()
+
+
+def test_a_databases_expired_certificate_fails_also_if_it_is_unknown():
+    with Prober() as prober, Servers() as files:
+        files.issue("old", end=-1)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(files.dir / "old.crt", files.dir / "old.key")
+        prober.expect("failed: TLS: ", "postgres", PostgresMock(PostgresMock.collect_password, context))
 
 
 if __name__ == "__main__":
