@@ -62,11 +62,11 @@ def test_comparisons_are_stored_apart():
         for verb in "check", "apply --replace":
             assert "never both true" in world.quctl(f"config {verb} -", input=never, check=False).stderr
 
-        # a backup is stored data
+        # A backup is stored data, so its invalid entry stays. Its valid comparison is moved.
         world.quctl("config apply --adopt -", input=text.replace("a=1", "'a<=x'"))
         world.quctl("config apply -", input=world.quctl("config show").stdout.replace("http://", "https://"))
         world.quctl("check edit web --json 'a<=x' --json 'b<=2' --json 'c<=3'")
-        assert shown() == (["a<=x", "b<=2", "c<=3"], ["c<=3"])
+        assert shown() == (["a<=x", "b<=2", "c<=3"], ["b<=2", "c<=3"])
 
 
 def test_udp():

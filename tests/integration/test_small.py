@@ -266,7 +266,7 @@ def test_joining_goes_wrong_in_every_way_and_leaves_both_as_they_were():
         three.quctl("check", "add", "tcp", "db", "127.0.0.1:1", *FAST)
         refused = one.quctl("node", "add", three.advertise, input="y\n", check=False)
         assert refused.returncode == 1 and '"quctl node add" on the new node instead' in refused.stderr, refused
-        assert "checks: 1" in refused.stderr and "[y/N]" not in refused.stdout, refused
+        assert "already has a cluster with checks" in refused.stderr and "[y/N]" not in refused.stdout, refused
         refused = one.quctl("node", "add", one.advertise, "--yes", check=False)
         assert refused.returncode == 1, refused
         for node in (one, two, three):
