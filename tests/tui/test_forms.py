@@ -157,7 +157,7 @@ def test_alert_forms():
             terminal.type("{{end}}").wait("{{end}}")
             terminal.keys("C-p").wait("─ Preview ─", "Subject: homepage: DOWN", "it is down")
             terminal.keys("Escape").gone("─ Preview ─")
-            terminal.keys("C-s").wait("Added alert oncall.", "Alerts (1)", "if one of 3 nodes fails")
+            terminal.keys("C-s").wait("Added alert oncall.", "Alerts (1)", "applies to no check")
             terminal.keys("Escape").gone("Warning: ")
             added = seen(third, "alert", "oncall", smtp_to=["ops@example.org", "boss@example"], smtp_port=587,
                          smtp_starttls=True, subject_template="{{.Check.Name}}: {{.Verb}}",

@@ -133,7 +133,7 @@ static void test_recovered_follows_down(void) {
 
 static void test_ladder(void) {
         _cleanup_(holds_freep) Holds *holds = NULL;
-        g_autoptr(GPtrArray) steps = NULL;
+        _cleanup_(explanation_freep) Explanation *why = explanation_new();
         HoldInfo next;
 
         begin();
@@ -143,8 +143,8 @@ static void test_ladder(void) {
         assert_discreet_mail(UNTIL_DOWN, "DOWN c", "ops");
 
         holds = holds_new(cluster_value(), &rule_timing_default, /* master= */ NULL, cluster_now().realtime);
-        steps = ladder_new(holds, node_check());
-        g_assert_cmpuint(list_length(steps), ==, 2);
+        why->ladder = ladder_new(holds, node_check());
+        g_assert_cmpuint(list_length(why->ladder), ==, 2);
         g_assert_true(ladder_next(holds, node_check(), &next));
         g_assert_cmpstr(next.name, ==, "sms");
         g_assert_false(holds_describe(holds, node_check()).no_alert);
