@@ -151,6 +151,8 @@ static bool awaits_returning_voter(Withholder *withholder, Holds *holds, const C
         const Voters voters = check_voters(holds->value, check);
         bool awaits = false;
 
+        assert(check);
+
         for (size_t i = 0; i < value_n_voters(holds->value); i++) {
                 const char *node_id = value_voter(holds->value, i);
                 const Check *node = value_object(holds->value, RECORD_CHECK, node_id);
