@@ -526,7 +526,7 @@
 
     <!--
       RemoveChecks: Removes many checks in one change, and fails as EditChecks() does. The request has only checks (as).
-      A master of release 1.8.0 refuses it, and changes nothing. Requires the polkit action org.quptime1.configure.
+      Requires the polkit action org.quptime1.configure.
     -->
     <method name="RemoveChecks">
       <arg type="a{sv}" name="request" direction="in"/>
@@ -617,7 +617,7 @@
 
     <!--
       ListPrivateChecks: Lists the checks of private targets that only some nodes have reached, by their names.
-      pending is always 0. text is empty, or says why all nodes vote, as during an upgrade from 1.8.0. A row has:
+      pending is always 0. text is empty, or says why all nodes vote, as during an upgrade. A row has:
       - id, name (s), revision (t)
       - kind (s): always "private"
       - nodes (as): the nodes that have reached the target. Only these nodes vote.
@@ -1633,7 +1633,7 @@
         required if no enabled alert has one of these tags.
       - duration (s): after which it ends, such as "90d"; by default it never ends
 
-      The call is refused until all nodes are upgraded from 1.8.0. Requires the polkit action org.quptime1.manage-trust.
+      Requires the polkit action org.quptime1.manage-trust.
     -->
     <method name="AddToken">
       <arg type="a{sv}" name="fields" direction="in"/>

@@ -34,7 +34,7 @@ typedef struct DocumentChange {
         char *from;
         char *to;
         uint64_t dropped_notifications;
-        uint64_t hash; /* difference_hash(); LEVEL_MIN: 0 from that release */
+        uint64_t hash; /* difference_hash() */
 } DocumentChange;
 DECLARE_OBJECT(DocumentChange, document_change);
 

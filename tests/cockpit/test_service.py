@@ -199,12 +199,12 @@ def test_a_daemon_before_the_last_release_is_refused():
         node.programs = cluster.base
         (node.programs / "quctl").symlink_to(harness.QUCTL.resolve())
         daemon = node.programs / "quptimed"
-        daemon.write_bytes(harness.QUPTIMED.read_bytes().replace(version + b"\0", b"1.7.0\0"))
+        daemon.write_bytes(harness.QUPTIMED.read_bytes().replace(version + b"\0", b"1.8.0\0"))
         daemon.chmod(0o755)
         node.start()
         with Service(node) as service, ServicePage(service.url, service.password) as page:
             page.log_in()
-            page.sees("The daemon has version 1.7.0, but this page needs 1.8.0 or later")
+            page.sees("The daemon has version 1.8.0, but this page needs 2.0.0 or later")
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ from harness import Cluster, HttpTarget, rss_kib, wait_for
 
 FAST = ("--interval", "1s", "--timeout", "1s")
 PIECE = 65536
-LEVEL_OWN = 12  # src/rules/model/level.h
+LEVEL_OWN = 13  # src/rules/model/level.h
 
 
 class Liar:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""shop+prod means both tags, wherever tags select. test_api.py has the tokens, and test_upgrades.py the upgrade."""
+"""shop+prod means both tags, wherever tags select. test_api.py has the tokens."""
 
 import contextlib
 import json

@@ -1070,8 +1070,20 @@ MUTANTS = {
         "core/level.c", "value_level(core->value) >= LEVEL_OWN || g_str_equal", "g_str_equal"),
     "a new cluster has the last level": (
         "consensus/consensus.c", "(ClusterLevel){ LEVEL_OWN }", "(ClusterLevel){ LEVEL_MIN }"),
-    "a cluster of the last release has this level": (
-        "cluster/value.c", "stored->level : LEVEL_MIN", "stored->level : LEVEL_OWN"),
+    "a missing record means the last release's level": (
+        "cluster/value.c", "stored->level : LEVEL_UNRECORDED", "stored->level : LEVEL_MIN"),
+    "a node below the last release is accepted": (
+        "cluster/value.c", "MAX(value_level(value), LEVEL_MIN)", "value_level(value)"),
+    "a master stays below the last release's level": (
+        "core/level.c", "if (value_level(value) >= LEVEL_MIN)", "if (true)"),
+    "a change comes before the last release's level": (
+        "consensus/batch.c", "value = catch_up(c);", "value = g_queue_is_empty(&c->queue) ? catch_up(c) : NULL;"),
+    "stored comparisons are not repaired": (
+        "core/level.c", "value_level(value) == LEVEL_UNRECORDED &&", "false &&"),
+    "the level rises before the last comparison is repaired": (
+        "core/level.c", "== CHANGES_BATCHED_MAX) return false;", "== CHANGES_BATCHED_MAX) return true;"),
+    "a follower sends the known nodes below their level": (
+        "core/beats.c", "if (value_level(core->value) < LEVEL_2_0)", "if (false)"),
     "the master stores a new field before the rise": (
         "cluster/change.c", "!plan_keeps_level(plan) ||", ""),
     "a follower sends a new field before the rise": (
@@ -1143,8 +1155,6 @@ MUTANTS = {
         "alerts/holds.c", "if (period_covers(period, check->id, check->tags))", ""),
     "an index knows only whole entries": (
         "model/tags.c", "if (tag_is_combined(*entries))", "if (false)"),
-    "tags combine before the rise": (
-        "cluster/plan-level.c", "combined_tags_collect(entries, type, object);", ""),
     "a token selects by any entry": (
         "cluster/plan-token.c", "!api_token_covers(plan->token, *entries) ||", ""),
     "a token's narrower entry is another's tag": (
@@ -1197,8 +1207,6 @@ OF_SHARED_INCIDENTS = {
         "alerts/rules.c", "|| shared_awaits_moved(holds->value, incident)", ""),
     "one check acknowledges a shared incident": (
         "alerts/shared.c", "of_key->n_unacknowledged > 0 ||", ""),
-    "incidents are shared before the rise": (
-        "alerts/shared-openings.c", "|| value_level(holds->value) < LEVEL_2_0", ""),
     "separate has no effect": (
         "config/preset.c", "|| alert->separate", ""),
     "the third check waits to share an incident": (
@@ -1223,16 +1231,10 @@ OF_SHARED_INCIDENTS = {
         "alerts/gather.c", "(n < GATHERED_LINES || item->shared)", "n < GATHERED_LINES"),
     "the tags of a shared incident are only sorted by name": (
         "wording/template-variables.c", "if (n_x != n_y)", "if (false)"),
-    "the label with the tags is sent before the rise": (
-        "alerts/gather.c", "&& value_level(value) >= LEVEL_2_0 ? check->tags", "? check->tags"),
     "a restore loses the label with the tags": (
         "alerts/inherited.c", "sent->opening->tags = TAKE_PTR(known->tags);", ""),
     "a restore loses the key of a shared incident": (
         "cluster/plan-history.c", ".shared = known.shared,", ""),
-    "today's preset is stored before the rise": (
-        "cluster/plan-presets.c", "store_former_preset(op);", ""),
-    "a new variable is accepted before the rise": (
-        "cluster/plan-presets.c", "if (word) {", "if (false) {"),
 }
 MUTANTS.update(OF_SHARED_INCIDENTS)
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The cluster's level never falls. It rises only after every member has run this release, and it has risen
- * after the faults. No node stores a field above the level of its value. */
+/* The cluster's level never falls. No change is committed below LEVEL_MIN. The level rises above that only
+ * after every member has run this release, and it has risen after the faults. No node stores a field above
+ * the level of its value. */
 
 #include "oracle.h"
 
@@ -24,7 +25,9 @@ static void all_were_upgraded(Sim *sim, const Value *before, const Value *after)
 void level_follow(Sim *sim, const Value *before, const Value *after) {
         if (value_level(after) < value_level(before))
                 sim_fail(sim, "the level falls");
-        if (value_level(after) <= value_level(before))
+        if (value_level(after) < LEVEL_MIN && value_differs(before, after, ~RECORD_BIT(RECORD_HISTORY)))
+                sim_fail(sim, "a change is committed below the level of the last release");
+        if (value_level(after) <= MAX(value_level(before), LEVEL_MIN))
                 return;
         sim_say(sim, NULL, "the level rises");
         (void) finding(FOUND_RISE, sim->faults);

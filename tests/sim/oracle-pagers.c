@@ -140,8 +140,6 @@ void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
         ring = ring_of(sim, attempt->alert_id, json_object_get_string_member(request, "entity_id"));
         sim_say(sim, NULL, "the service of %s gets %s for %s", ring->alert_id, type, ring->key);
 
-        if (is_shared(ring) && (node->level < LEVEL_2_0 || value_level(sim->oracle->newest) < LEVEL_2_0))
-                sim_fail(sim, "%s has a shared key before the upgrade is complete", attempt->name);
         if (g_str_equal(type, "RECOVERY"))
                 resolve(sim, ring, attempt);
         else if (g_str_equal(type, "ACKNOWLEDGEMENT"))

@@ -7,8 +7,7 @@
 #include "oracle.h"
 
 static bool must_be_earned(const Value *value, const Check *check) {
-        return g_str_has_prefix(check->target ?: "", PRIVATE_NETWORK) && value_level(value) >= LEVEL_2_0 &&
-               !(check->nodes && *check->nodes);
+        return g_str_has_prefix(check->target ?: "", PRIVATE_NETWORK) && !(check->nodes && *check->nodes);
 }
 
 const Reachers *reach_of(const Value *value, const Check *check) {

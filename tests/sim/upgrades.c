@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* A cluster of the last release is upgraded host by host during the faults, and some hosts go back. A node
- * of the last release is this core, except that its hello says LEVEL_MIN and it never raises the level. */
+ * of the last release is this core, except that its hello says LEVEL_MIN, and it never raises the level above
+ * that. Some clusters begin without the record of their level, as those of all releases up to 1.8.0 do. */
 
 #include "core/state.h"
 #include "sim.h"
@@ -37,7 +38,10 @@ Value *upgrades_begin(Sim *sim, Value *first_consumed) {
         if (!sim->is_upgraded)
                 return TAKE_PTR(first);
 
-        delta_delete(delta, RECORD_LEVEL, "");
+        if (sim->is_behind)
+                delta_delete(delta, RECORD_LEVEL, "");
+        else
+                delta_put_object(delta, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_MIN }));
         return value_apply(first, delta);
 }
 
@@ -95,9 +99,9 @@ void upgrades_end(Sim *sim) {
                         upgrade(sim, &sim->nodes[i]);
 }
 
-/* The last release knows no level of the cluster. */
 static bool rejects(const SimNode *node, const SimNode *other) {
-        return node->up && node->level == LEVEL_OWN && other->level < value_level(core_value(node->core));
+        return node->up && node->level == LEVEL_OWN &&
+               other->level < value_level_of_nodes(core_value(node->core));
 }
 
 bool upgrades_separate(const SimNode *a, const SimNode *b) {

@@ -2,7 +2,7 @@
 # One folder per room; each adds a line `[name, sources, dependency]` per test program to unit_tests.
 unit_tests = []
 # For each program with core/cluster.c, where a host may run the last release.
-cluster_link_args = ['-Wl,--wrap=level_decide']
+cluster_link_args = ['-Wl,--wrap=level_decide', '-Wl,--wrap=level_catch_up']
 # For tests whose own code is not optimized, see below.
 cluster_dep = declare_dependency(
         link_with: static_library(

@@ -17,11 +17,9 @@ from harness import BUILD, main
 FORMATS = BUILD / "tests" / "versions" / "formats"
 ADVICE = "see docs/development/compatibility.md"
 # The last release works without these members, and this one skips them.
-DROPPED = re.compile(r"\S*/(wording|planned|suspended|doubts_uplink|corrects_presets|knows_proxy) |levels.json"
-                     r"|join.probe/n_(peers|checks|alerts) |notice/items/event default=|meta/beat_key "
-                     r"|views/views/(vantage|only_from|awaits_votes) ")
-# The upgrade notes have these defaults, which have changed on purpose.
-CHANGED_DEFAULT = re.compile(r"\S*/(expect_status|grace) default=")
+DROPPED = re.compile(r"\S*/corrected ")
+# The upgrade notes have these defaults, which have changed on purpose, such as "check/grace default=".
+CHANGED_DEFAULTS = ()
 
 
 def formats():
@@ -29,7 +27,7 @@ def formats():
     now = subprocess.run([FORMATS], check=True, capture_output=True, text=True).stdout.splitlines()
     released = (HERE / "formats.txt").read_text().splitlines()
     assert now and released
-    return [[line for line in lines if not CHANGED_DEFAULT.match(line)] for lines in (now, released)]
+    return [[line for line in lines if not line.startswith(CHANGED_DEFAULTS)] for lines in (now, released)]
 
 
 def test_this_version_reads_what_the_last_release_writes():

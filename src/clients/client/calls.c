@@ -124,7 +124,7 @@ int client_error_from_bus(const Client *client, ClientError *reterr, const sd_bu
         case EACCES:
         case EPERM:
                 return not_allowed(client, text, reterr);
-        case EBADR: /* an unknown method, which the release of LEVEL_MIN may lack */
+        case EBADR: /* an unknown method, which a daemon of the last release may lack */
                 return client_error_set(reterr, code, "The daemon is too old for this request: %s", text);
         default:
                 return client_error_set(reterr, code, "%s", text);

@@ -48,7 +48,7 @@ char *beat_command_with_curl(char *const *urls, const char *pin) {
         return g_string_free(command, /* free_segment= */ FALSE);
 }
 
-/* The pin is a comment, which an older script skips. As a fragment, it would swallow an appended "/$?". */
+/* The pin is a comment. As a fragment, it would swallow an appended "/$?". */
 char *beat_url_file(char *const *urls, const char *pin) {
         GString *lines = g_string_new(NULL);
 

@@ -102,7 +102,7 @@ int bus_call_new(Connection *connection, sd_bus_message *message, const Method *
 const char *bus_call_user(const BusCall *call) {
         const Value *value = manager_value(call->connection->bus->manager);
 
-        /* LEVEL_MIN cannot read it. */
+        /* Below that level, the master refuses a change that names its user. */
         return value && value_level(value) >= LEVEL_2_0 ? audit_user(call->audit) : NULL;
 }
 

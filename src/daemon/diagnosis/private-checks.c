@@ -39,8 +39,8 @@ void private_checks_ask(const LocalNode *local, Call *call) {
         assert(local);
 
         results->private_checks = list_rows(local->value);
-        if (!votes_are_earned(local->value)) /* LEVEL_MIN */
-                results->text = g_strdup("not all nodes are upgraded from " LEVEL_MIN_VERSION);
+        if (!votes_are_earned(local->value))
+                results->text = g_strdup("the cluster waits for the upgrade of a node");
         call_answer_results(call, results);
 }
 

@@ -82,7 +82,7 @@ static void show(Manager *m, const CoreEffect *effect) {
         archive_committed(m->archive);
         note_watch_committed(m->note_watch, delta);
 
-        transport_set_level_min(m->local.transport, value_level(m->local.value));
+        transport_set_level_min(m->local.transport, value_level_of_nodes(m->local.value));
         if (members)
                 peers_follow(m, m->local.value);
         joining_committed(m->joining, m->local.value);

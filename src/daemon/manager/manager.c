@@ -77,7 +77,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
 
         if (value_meta(m->local.value))
                 transport_set_cluster(m->local.transport, value_meta(m->local.value)->cluster_id);
-        transport_set_level_min(m->local.transport, value_level(m->local.value));
+        transport_set_level_min(m->local.transport, value_level_of_nodes(m->local.value));
         peers_follow(m, m->local.value);
         core_loop_run(m);
 

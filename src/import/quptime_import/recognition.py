@@ -82,7 +82,7 @@ def is_namesake(monitor: Entry, check: Entry) -> bool:
     """For two of the same name."""
     if not have_same_type(monitor, check):
         return False
-    # An import of LEVEL_MIN has left no mark, but has promised to find a corrected check by this tag.
+    # A check that 1.8.0 has imported has no mark. If its user has corrected it, only this tag finds it.
     if monitor["type"] == "beat" or (PAGE_TAG in check.get("tags", []) and not mark_in_id(check)):
         return True
     return target_of(monitor) == target_of(check) and bool(monitor.get("invert")) == bool(check.get("invert")) and \

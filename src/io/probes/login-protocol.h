@@ -77,8 +77,8 @@ typedef enum LoginResult {
 
         LOGIN_UNABLE, /* the program has failed, and the words are its own */
 
-        /* A pooler refuses this login. New results come last, because a daemon of LEVEL_MIN may read
-         * them. */
+        /* A pooler refuses this login. New results come last: during an upgrade, the running daemon
+         * starts the new program. */
         LOGIN_UNKNOWN_USER,
         LOGIN_PROJECT_MISSING,
         LOGIN_UNKNOWN_PROJECT,

@@ -40,7 +40,7 @@ void earned_add(Earned *earned, int rank, TargetPlace place, const Observation *
 /* Whether the earned votes stay after an edit: the check has the same server, and the same way to it. */
 bool check_keeps_reach(const Check *before, const Check *after);
 
-/* Before the level has risen, all nodes vote on every target. LEVEL_MIN */
+/* Below LEVEL_2_0, the master counts the votes of all nodes at every target. */
 bool votes_are_earned(const Value *value);
 /* NULL: the target is public, no node has reached it, or the check is exempt. */
 const Reachers *check_reach(const Value *value, const Check *check);

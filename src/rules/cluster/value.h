@@ -82,7 +82,8 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 bool value_is_down(const Value *value, const char *check_id);
 bool value_is_server(const Value *value, const char *check_id); /* beat_is_from_server() of its last beat */
-uint64_t value_level(const Value *value);                       /* nodes below it are rejected */
+uint64_t value_level(const Value *value);
+uint64_t value_level_of_nodes(const Value *value); /* a node below it is rejected; at least LEVEL_MIN */
 const Invitation *value_invitation(const Value *value, const char *id, usec_t now); /* NULL if expired */
 const Barred *value_barred_node(const Value *value, const char *node_id);
 /* Checks, alerts or peers, sorted by (order, id). The caller frees the array; its elements are borrowed. */

@@ -26,21 +26,6 @@ static void collect_document(GHashTable *set, const Document *document) {
                 collect_page(set, page);
 }
 
-void combined_tags_collect(GHashTable *set, const ObjectType *type, const void *object) {
-        assert(set);
-
-        if (!object)
-                return;
-        if (type == &alert_type)
-                collect_entries(set, ((const Alert *) object)->tags);
-        else if (type == &maintenance_type)
-                collect_entries(set, ((const Maintenance *) object)->tags);
-        else if (type == &page_type)
-                collect_page(set, object);
-        else if (type == &document_type)
-                collect_document(set, object);
-}
-
 static void collect_selecting(GHashTable *set, const Selectors *entries, const Check *check) {
         for (char **tag = check->tags; tag && *tag; tag++) {
                 const GPtrArray *candidates = selectors_find(entries, *tag);

@@ -5,8 +5,5 @@
 
 #include "model/document.h"
 
-/* Adds those of an alert, a window, a page or a whole document to a set, which borrows them. An object of
- * another type has none, and neither has NULL. */
-void combined_tags_collect(GHashTable *set, const ObjectType *type, const void *object);
-/* Adds those of the document that select one of its enabled checks. */
+/* Adds those of the document that select one of its enabled checks to a set, which borrows them. */
 void combined_tags_collect_used(GHashTable *set, const Document *document);

@@ -301,8 +301,8 @@ static bool find_base(Judge *judge) {
 
 /* an omitted smtp_starttls */
 
-/* LEVEL_MIN: that release omits a false value in cluster.yaml. A user who edits such a file in its place
- * has not left the field out. */
+/* A cluster.yaml of stored format 11 or earlier omits a false value. A user who edits such a file in its
+ * place has not left the field out. */
 static bool node_has_omitted_starttls(const Judge *judge, const Alert *alert) {
         _cleanup_(diagnostic_freep) Diagnostic *ignored = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;

@@ -415,17 +415,27 @@ bool consensus_can_propose(const Consensus *c, usec_t now) {
         return replication_is_ready(c) && consensus_acts(c, now);
 }
 
+static Value *catch_up(const Consensus *c) {
+        if (!c->catch_up)
+                return NULL;
+        return c->catch_up(c->userdata, c->memory.accepted.value, c->memory.term,
+                        clock_of_cluster(&c->clock, c->now));
+}
+
 void batch_step(Consensus *c) {
         _cleanup_(value_unrefp) Value *value = NULL;
 
         follow_guards(c);
-        if (g_queue_is_empty(&c->queue) && !c->must_propose && !c->wants_trial)
-                return;
         if (!consensus_can_propose(c, c->now))
                 return;
 
-        value = value_ref(c->memory.accepted.value);
-        plan_queue(c, &value);
+        value = catch_up(c);
+        if (!value) {
+                if (g_queue_is_empty(&c->queue) && !c->must_propose && !c->wants_trial)
+                        return;
+                value = value_ref(c->memory.accepted.value);
+                plan_queue(c, &value);
+        }
         if (c->hooks && (value != c->memory.accepted.value || c->must_propose))
                 add_history(c, &value);
         c->must_propose = false;

@@ -76,6 +76,7 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         c->timing = setup->timing ? *setup->timing : CLUSTER_TIMING_DEFAULT;
         c->random = setup->seed;
         c->follow = setup->follow;
+        c->catch_up = setup->catch_up;
         c->hooks = setup->history;
         c->userdata = setup->userdata;
         c->incarnation = setup->incarnation;

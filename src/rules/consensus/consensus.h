@@ -36,6 +36,10 @@ typedef struct Consensus Consensus;
 typedef Delta *(*consensus_follow_t)(const Value *before, const Value *after, const char *leader,
                 uint64_t term, usec_t realtime_usec);
 
+/* Returns a value that the leader must commit before it plans any change, or NULL if there is none. The
+ * leader asks again after that commit. */
+typedef Value *(*consensus_catch_up_t)(void *userdata, Value *value, uint64_t term, usec_t realtime_usec);
+
 /* How the history takes part. Both are called during a step, and may only ask questions. */
 typedef struct ConsensusHistory {
         /* Returns further records for each proposal. The caller frees the delta, which may be empty. */
@@ -50,6 +54,7 @@ typedef struct ConsensusSetup {
         const ClusterTiming *timing; /* copied; NULL: CLUSTER_TIMING_DEFAULT */
 
         consensus_follow_t follow;       /* may be NULL */
+        consensus_catch_up_t catch_up;   /* may be NULL */
         const ConsensusHistory *history; /* may be NULL; borrowed */
         void *userdata;
         const Durable *durable; /* the state on disk; its values are reffed */

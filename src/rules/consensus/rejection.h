@@ -14,7 +14,7 @@ typedef enum Rejection {
         REJECTION_DUPLICATE,   /* it is connected to another host with this node's key */
         REJECTION_CLUSTER,     /* it is in another cluster */
         REJECTION_WRONG_KEY,   /* another key answers at its address */
-        REJECTION_TOO_OLD,     /* this node rejects it: value_level() */
+        REJECTION_TOO_OLD,     /* this node rejects it: value_level_of_nodes() */
         _REJECTION_MAX
 } Rejection;
 

@@ -156,6 +156,7 @@ typedef struct Decoding {
 
 struct Consensus {
         consensus_follow_t follow;
+        consensus_catch_up_t catch_up;
         const ConsensusHistory *hooks;
         void *userdata;
         char *node_id;

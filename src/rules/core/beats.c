@@ -160,7 +160,7 @@ bool beats_take(Core *core, Instant now, const Change *change) {
         g_free(beat->node_id);
         beat->node_id = g_strdup(core->node_id);
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
-        if (value_level(core->value) < LEVEL_2_0) /* LEVEL_MIN */
+        if (value_level(core->value) < LEVEL_2_0) /* the master would refuse the beat */
                 beat->known_nodes = 0;
         merge_report(&watch->next, TAKE_PTR(beat), now);
         g_ptr_array_add(watch->callers, g_strdup(change->id));

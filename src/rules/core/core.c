@@ -35,6 +35,7 @@ Core *core_new(const CoreSetup *setup, Instant now) {
                 .incarnation = setup->incarnation,
                 .timing = setup->cluster_timing,
                 .follow = alerts_on_change,
+                .catch_up = level_catch_up,
                 .history = &history_hooks,
                 .userdata = core,
                 .durable = setup->durable,

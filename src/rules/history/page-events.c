@@ -156,10 +156,7 @@ void page_events_add(Entries *entries, const Value *before, const Value *after) 
         assert(before);
         assert(after);
 
-        /* Nodes of LEVEL_MIN cannot read these events. */
-        if (value_level(after) < LEVEL_2_0)
-                return;
-        if (value_level(before) < LEVEL_2_0)
+        if (value_level(before) == LEVEL_UNRECORDED && value_level(after) > LEVEL_UNRECORDED)
                 entries_add(entries, &(HistoryEvent){ .kind = HISTORY_UPGRADE });
         if (value_differs(before, after, RECORD_BIT(RECORD_PAGE) | RECORD_BIT(RECORD_CHECK)))
                 add_looks(entries, before, after);

@@ -89,7 +89,7 @@ typedef enum HistoryEventKind {
          * first_start: these `pages` had announced that work for these `checks`. It is cancelled if the
          * entry is before `since`, and else completed early. */
         HISTORY_CALLED_OFF,
-        HISTORY_UPGRADE, /* the cluster has reached LEVEL_2_0, from which on feeds keep their entries */
+        HISTORY_UPGRADE, /* the cluster has left LEVEL_UNRECORDED; from then on, feeds keep their entries */
         _HISTORY_EVENT_KIND_MAX
 } HistoryEventKind;
 DECLARE_STRTAB(history_event_kind, HistoryEventKind);
@@ -119,7 +119,7 @@ typedef struct HistoryEvent {
         bool is_node; /* the built-in check of a node */
         bool is_beat;
         bool no_default_alerts;  /* so that their reports leave the check out after its removal, too */
-        union {                  /* one member, so that LEVEL_MIN can read both */
+        union {                  /* stored histories have both in one member */
                 bool waits;      /* for its first result; in entries without this, that time stays blind */
                 bool masks_keys; /* the alert's Opening has a masked key; earlier releases sent the key */
         };

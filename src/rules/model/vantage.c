@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/vantage.h"
 
-DEFINE_STRTAB(vantage, Vantage, "shared", "private", "down", "public");
+DEFINE_STRTAB(vantage, Vantage, "shared", "private");
 
 static const Field private_check_fields[] = {
         FIELD(PrivateCheck, id, FIELD_STRING),

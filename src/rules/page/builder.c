@@ -187,7 +187,7 @@ PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
         builder->range = (Interval){ zone_day_start(builder->zone, builder->first_day), now + 1 };
         builder->outages_from = builder->range.start - PAGE_MARGIN_SEC;
         builder->look = page_look_of(page, shown);
-        builder->is_before_upgrade = value_level(present->value) < LEVEL_2_0; /* as LEVEL_MIN */
+        builder->is_before_upgrade = value_level(present->value) < LEVEL_2_0;
         builder->sources = g_ptr_array_new_with_free_func(source_free);
 
         for (unsigned i = 0; i < shown->len; i++) {

@@ -54,7 +54,7 @@ static bool withdraws_note(const HistoryEvent *event) {
 static bool is_edit(const PageBuilder *builder, const DatedEvent *dated) {
         const HistoryEvent *event = dated->event;
 
-        /* LEVEL_MIN has rewritten its entries, and readers have seen the results. */
+        /* Before HISTORY_UPGRADE, nodes have rewritten entries, and readers have seen the results. */
         if (dated->number < builder->upgrade.number || dated->at < builder->range.start)
                 return false;
         if (event->look)

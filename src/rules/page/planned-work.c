@@ -220,8 +220,8 @@ static int compare_starts(const void *a, const void *b) {
         return (x > y) - (x < y);
 }
 
-/* A text that dropped its year on 1 January would be delivered again. LEVEL_MIN does drop it, so the text
- * stays as it was at the upgrade. */
+/* A text that dropped its year on 1 January would be delivered again. Before HISTORY_UPGRADE, nodes did
+ * drop it, so the text stays as it was at that event. */
 static usec_t worded_at(const PageBuilder *builder, const PageMaintenance *work) {
         if (builder->is_before_upgrade)
                 return 0;

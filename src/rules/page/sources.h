@@ -59,7 +59,7 @@ struct PageBuilder {
         GPtrArray *notes;         /* of NoteInfo, oldest first; may be NULL */
         GPtrArray *announcements; /* page/planned-work.h */
         PageLook *look;
-        bool is_before_upgrade; /* the feed must equal that of nodes of LEVEL_MIN */
+        bool is_before_upgrade; /* below LEVEL_2_0, the feed must equal that of the master */
         DatedEvent upgrade;     /* HISTORY_UPGRADE, without the event; zero: the history has none */
 };
 

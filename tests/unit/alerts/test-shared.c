@@ -319,17 +319,6 @@ static void test_separate_ends_what_was_shared(void) {
         repair_and_end();
 }
 
-static void test_nothing_is_shared_before_the_upgrade(void) {
-        cluster_begin_before_upgrade(2);
-        add_sites(12);
-        host_upgrade(0);
-        assert_refused(cluster_change(CHANGE_EDIT, "alert", "pager", "{'separate':true}"),
-                        "all nodes to be upgraded");
-        assert_one_incident_each();
-        host_upgrade(1);
-        repair_and_end();
-}
-
 static void fail_job_once(const char *id) {
         for (int works = 0; works < 2; works++)
                 change(CHANGE_BEAT, "", NULL, "{'check_id':'%s','failed':%s,'at':%" G_GUINT64_FORMAT "}", id,
@@ -451,7 +440,7 @@ static void test_long_names_need_several_incidents(void) {
         repair_and_end();
 }
 
-/* ---- upgrades and restores ---- */
+/* ---- restores ---- */
 
 static void add_alertmanager(void) {
         change(CHANGE_ADD, "alert", NULL,
@@ -467,22 +456,6 @@ static const char *last_label(void) {
                         last = notice_first(mail->notice);
         g_assert_nonnull(last);
         return last->opening->tags;
-}
-
-static void test_the_last_release_can_send(void) {
-        const Record *stored;
-
-        cluster_begin_before_upgrade(2);
-        add_sites(1);
-        add_alertmanager();
-        change(CHANGE_ADD, "alert", NULL, "{'id':'x','name':'x','type':'pagerduty','key':'%032d'}", 1);
-        stored = value_find(cluster_value(), RECORD_ALERT, "x");
-        g_assert_null(g_strstr_len(stored->body, (gssize) stored->body_size, "shares_incidents"));
-        assert_refused(cluster_change(CHANGE_EDIT, "alert", "x", "{'body_template':'{{.Check.Tags}}'}"),
-                        "all nodes to be upgraded");
-        (void) play_fault();
-        g_assert_null(last_label());
-        repair_and_end();
 }
 
 static void test_a_restore_ends_what_was_shared(void) {
@@ -1004,8 +977,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/shared/three-checks-ring-at-once", test_three_checks_ring_at_once);
         g_test_add_func("/alerts/shared/separate", test_separate);
         g_test_add_func("/alerts/shared/separate-ends-what-was-shared", test_separate_ends_what_was_shared);
-        g_test_add_func("/alerts/shared/nothing-is-shared-before-the-upgrade",
-                        test_nothing_is_shared_before_the_upgrade);
         g_test_add_func("/alerts/shared/jobs-do-not-extend-the-wait", test_jobs_do_not_extend_the_wait);
         g_test_add_func("/alerts/shared/a-job-survives-the-wait", test_a_job_survives_the_wait);
         g_test_add_func("/alerts/shared/cannot-probe", test_cannot_probe);
@@ -1013,7 +984,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/shared/cannot-probe-moves", test_cannot_probe_moves);
         g_test_add_func("/alerts/shared/long-names-need-several-incidents",
                         test_long_names_need_several_incidents);
-        g_test_add_func("/alerts/shared/the-last-release-can-send", test_the_last_release_can_send);
         g_test_add_func("/alerts/shared/a-restore-ends-what-was-shared",
                         test_a_restore_ends_what_was_shared);
         g_test_add_func("/alerts/shared/levels", test_levels);

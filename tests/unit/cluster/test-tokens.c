@@ -73,10 +73,6 @@ static void add_token(Planner *planner, const char *name, const char *members) {
         ask(planner, /* token= */ NULL, CHANGE_ADD_TOKEN, /* noun= */ NULL, /* target= */ NULL, grant);
 }
 
-static void raise_level(Planner *planner) {
-        fixture_put(&planner->value, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_OWN }));
-}
-
 /* "git" shares a tag with the token, "prod" has another, and "alpha" is the check of a node. */
 static Planner begin(void) {
         Planner planner = { .value = fixture_value(2, 0, USEC_PER_MINUTE), .now = NOW };
@@ -84,7 +80,6 @@ static Planner begin(void) {
 
         peer->name = g_strdup("alpha");
         fixture_put(&planner.value, RECORD_PEER, peer);
-        raise_level(&planner);
         by_operator(&planner, CHANGE_ADD, "alert", NULL, "'name':'pager','default':true," SMTP);
         by_operator(&planner, CHANGE_ADD, "alert", NULL, "'name':'chat','tags':['preview']," SMTP);
         by_operator(&planner, CHANGE_ADD, "check", NULL, "'id':'git-id','name':'git'," PREVIEW);
@@ -646,16 +641,11 @@ static void test_end_of_a_token(void) {
         assert_answer(&planner, "forbidden", "");
 }
 
-static void test_level(void) {
+static void test_adds_the_key_for_beats(void) {
         _cleanup_(planner_done)
                         Planner planner = { .value = fixture_value(2, 0, USEC_PER_MINUTE), .now = NOW };
 
-        add_token(&planner, "ci", "'all':true");
-        assert_answer(&planner, "refused", "");
-        assert_refused(planner.answer->text, "all nodes to be upgraded from 1.8.0");
         g_assert_null(value_beat_key(planner.value));
-
-        raise_level(&planner);
         add_token(&planner, "ci", "'all':true");
         g_assert_nonnull(token_named(planner.value, "ci"));
         g_assert_nonnull(value_beat_key(planner.value));
@@ -722,7 +712,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/tokens/refused-tokens", test_refused_tokens);
         g_test_add_func("/tokens/end-of-a-token", test_end_of_a_token);
         g_test_add_func("/tokens/combined-tags", test_combined_tags);
-        g_test_add_func("/tokens/level", test_level);
+        g_test_add_func("/tokens/adds-the-key-for-beats", test_adds_the_key_for_beats);
         g_test_add_func("/tokens/tag-index", test_tag_index);
         return g_test_run();
 }

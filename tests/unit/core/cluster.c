@@ -35,16 +35,26 @@ static void note_answer(ChangeOutcome outcome, const char *text) {
         cluster.refusal = g_strdup(text);
 }
 
+static bool runs_last_release(const Core *core) {
+        EACH_RUNNING(host) {
+                if (host->core == core)
+                        return host->runs_last_release;
+        }
+        return false;
+}
+
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
 bool __real_level_decide(Core *core, Instant now);
 bool __wrap_level_decide(Core *core, Instant now);
+Value *__real_level_catch_up(void *core, Value *value, uint64_t term, usec_t realtime_usec);
+Value *__wrap_level_catch_up(void *core, Value *value, uint64_t term, usec_t realtime_usec);
 
 bool __wrap_level_decide(Core *core, Instant now) {
-        EACH_RUNNING(host) {
-                if (host->core == core && host->runs_last_release)
-                        return false;
-        }
-        return __real_level_decide(core, now);
+        return !runs_last_release(core) && __real_level_decide(core, now);
+}
+
+Value *__wrap_level_catch_up(void *core, Value *value, uint64_t term, usec_t realtime_usec) {
+        return runs_last_release(core) ? nullptr : __real_level_catch_up(core, value, term, realtime_usec);
 }
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 
@@ -54,8 +64,8 @@ static uint64_t level_in_hello(const Host *host) {
 
 /* As the transport does. */
 static bool rejects(const Host *host, const Host *other) {
-        return other->runs_last_release && !host->runs_last_release && host->core &&
-               value_level(core_value(host->core)) > LEVEL_MIN;
+        return host->core && level_in_hello(other) < value_level_of_nodes(core_value(host->core)) &&
+               !host->runs_last_release;
 }
 
 static bool one_rejects(const Host *a, const Host *b) {
@@ -287,13 +297,15 @@ void host_upgrade(unsigned i) {
         cluster_play(20 * SEC);
 }
 
-static Value *first_value(const Host *host, const Peer *peer) {
+static Value *first_value(const Peer *peer) {
         _cleanup_(value_unrefp) Value *value =
                         consensus_first_value("cluster", peer, cluster_now().realtime);
         _cleanup_(delta_freep) Delta *delta = delta_new();
 
-        if (host->runs_last_release)
+        if (cluster.first_level == LEVEL_UNRECORDED)
                 delta_delete(delta, RECORD_LEVEL, "");
+        else
+                delta_put_object(delta, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ cluster.first_level }));
         return value_apply(value, delta);
 }
 
@@ -311,7 +323,7 @@ void cluster_add(unsigned i, const char *name) {
         host->id = peer.node_id;
         if (i == 0) {
                 host->disk.term = host->disk.committed_term = host->disk.committed_seq = 1;
-                host->disk.committed = first_value(host, &peer);
+                host->disk.committed = first_value(&peer);
         } else {
                 assert_done(cluster_change(CHANGE_ADD, "peer", NULL, body));
                 host->disk.committed = value_ref((Value *) cluster_value());
@@ -324,10 +336,11 @@ void cluster_add(unsigned i, const char *name) {
         g_assert_cmpint(value_voter_rank(cluster_value(), host->id), >=, 0);
 }
 
-static void begin(unsigned n, bool runs_last_release) {
+void cluster_begin_at_level(unsigned n, uint64_t level) {
         cluster = (Cluster){ .now = 1000 * SEC, .mails = g_ptr_array_new_with_free_func(message_free_item) };
+        cluster.first_level = level;
         for (unsigned i = 0; i < n; i++) {
-                cluster.hosts[i].runs_last_release = runs_last_release;
+                cluster.hosts[i].runs_last_release = level < LEVEL_OWN;
                 cluster_add(i, (char[]){ (char) ('a' + i), '\0' });
         }
         assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
@@ -336,11 +349,11 @@ static void begin(unsigned n, bool runs_last_release) {
 }
 
 void cluster_begin(unsigned n) {
-        begin(n, /* runs_last_release= */ false);
+        cluster_begin_at_level(n, LEVEL_OWN);
 }
 
 void cluster_begin_before_upgrade(unsigned n) {
-        begin(n, /* runs_last_release= */ true);
+        cluster_begin_at_level(n, LEVEL_MIN);
 }
 
 void cluster_end(void) {

@@ -41,6 +41,7 @@ typedef struct Cluster {
         char *refusal;
         GQueue under_way; /* messages on slow lines, by their arrival */
         usec_t last_arrival[6][6];
+        uint64_t first_level;
 } Cluster;
 extern Cluster cluster;
 
@@ -56,6 +57,7 @@ extern ClusterOptions cluster_options;
 
 void cluster_begin(unsigned n);
 void cluster_begin_before_upgrade(unsigned n); /* at LEVEL_MIN, and these hosts run the last release */
+void cluster_begin_at_level(unsigned n, uint64_t level); /* likewise, unless it is LEVEL_OWN */
 void cluster_end(void);
 void cluster_add(unsigned i, const char *name);
 void cluster_play(usec_t lasts);

@@ -20,7 +20,7 @@ unit_tests += [
         ['core-large-change', files('test-large-change.c'), cluster_dep],
         ['core-last-evidence', files('test-last-evidence.c'), cluster_dep],
         ['core-stand-ins', files('test-stand-ins.c'), cluster_dep],
-        ['core-level', files('test-level.c'), cluster_dep],
+        ['core-level', files('test-level.c'), [cluster_dep, declare_dependency(link_args: '-Wl,--wrap=object_find_newer')]],
         ['core-lines', files('test-lines.c'), cluster_dep],
         ['core-look-again', files('test-look-again.c'), cluster_dep],
         ['core-members', files('test-members.c'), cluster_dep],

@@ -36,27 +36,9 @@ static void test_window(void) {
         cluster_end();
 }
 
-static void test_waits_for_the_level(void) {
-        cluster_begin_before_upgrade(3);
-        host_upgrade(0);
-        add_check("odd", "'a+b'");
-        assert_refused(cluster_change(CHANGE_EDIT, "alert", "ops", "{'tags':['shop+prod']}"),
-                        "Combining tags, as in \"shop+prod\", needs all nodes to be upgraded");
-        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'tags':['a+b','c++']}"));
-        assert_done(cluster_change(CHANGE_REMOVE, "check", "odd", NULL));
-        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'tags':['a+b','db']}"));
-
-        host_upgrade(1);
-        host_upgrade(2);
-        cluster_play(MINUTE);
-        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'tags':['shop+prod']}"));
-        cluster_end();
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/combined-tags/alert", test_alert);
         g_test_add_func("/combined-tags/window", test_window);
-        g_test_add_func("/combined-tags/waits-for-the-level", test_waits_for_the_level);
         return g_test_run();
 }

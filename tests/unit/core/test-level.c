@@ -76,20 +76,101 @@ static void test_rises_after_the_last_node(void) {
         }
 }
 
-/* As an import of 1.7.0 did. No change can store such an entry any more. */
-static void store_comparison(const char *name, const char *rest) {
+/* ---- below LEVEL_MIN ---- */
+
+/* C has died before the cluster could rise to the level of the last release. */
+static void begin_behind(void) {
+        cluster_begin_at_level(3, LEVEL_UNRECORDED);
+        cluster_play(MINUTE);
+        g_assert_true(is_master(A));
+        host_stop(C);
+}
+
+static void test_missing_record(void) {
+        _cleanup_(value_unrefp) Value *value = value_new_empty();
+
+        g_assert_cmpuint(value_level(value), ==, 11);
+        g_assert_cmpuint(value_level_of_nodes(value), ==, LEVEL_MIN);
+}
+
+static void test_follower_stays_behind(void) {
+        begin_behind();
+        host_upgrade(B);
+        cluster.taker = &cluster.hosts[B];
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'1m'}"));
+        assert_level(LEVEL_UNRECORDED);
+        cluster_end();
+}
+
+static void test_master_catches_up(void) {
+        begin_behind();
+        host_upgrade(A);
+        cluster_play(3 * MINUTE);
+        g_assert_true(is_master(A));
+        assert_level(LEVEL_MIN);
+
+        host_upgrade(B);
+        assert_held_back();
+        host_upgrade(C);
+        assert_level(LEVEL_OWN);
+        cluster_end();
+}
+
+static bool refuse_changes_below_level_min(Host *host, const CoreEffect *effect) {
+        if (effect->kind == CORE_COMMITTED && value_level(effect->commit.after) < LEVEL_MIN)
+                g_assert_null(value_check(effect->commit.after, "first"));
+        return false;
+}
+
+/* The follower asks while there is no master, so its change waits for the new one. */
+static void test_no_change_comes_first(void) {
+        Change *change = change_copy(&(Change){ .id = "early",
+                .kind = CHANGE_ADD,
+                .object_kind = "check",
+                .body = "{\"name\":\"first\",\"type\":\"beat\",\"every\":\"1h\"}" });
+
+        begin_behind();
+        cluster_options.intercept = refuse_changes_below_level_min;
+        for (unsigned i = A; i <= B; i++) {
+                host_stop(i);
+                cluster.hosts[i].runs_last_release = false;
+        }
+        host_start(A);
+        host_start(B);
+        core_submit(cluster.hosts[B].core, cluster_now(), change, cluster.now + MINUTE);
+        cluster_play(MINUTE);
+        g_assert_nonnull(value_check(cluster_value(), "first"));
+        assert_level(LEVEL_MIN);
+        cluster_end();
+        cluster_options.intercept = NULL;
+}
+
+static void add_plain_check(const char *name, const char *rest) {
         g_autofree char *body = g_strdup_printf(
                         "{'name':'%s','type':'http','target':'http://a/','json':['a=1','b\\\\!=2']%s}", name,
                         rest);
-        _cleanup_(delta_freep) Delta *delta = delta_new();
-        _cleanup_(value_unrefp) Value *before = NULL;
-        Check *check;
 
         assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
-        check = check_copy(value_check(cluster_value(), name));
-        g_free(check->json[0]);
-        check->json[0] = g_strdup("status != error");
-        delta_put_object(delta, RECORD_CHECK, check);
+}
+
+/* Gives each http check of A the entry that an import of 1.7.0 stored. No change can store it any more. */
+static void store_comparisons(void) {
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        _cleanup_(value_unrefp) Value *before = NULL;
+        size_t n;
+        Record *const *records = value_slice(cluster_value(), RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Check *stored = records[i]->object;
+                Check *check;
+
+                if (stored->type != CHECK_HTTP)
+                        continue;
+                check = check_copy(stored);
+                g_free(check->json[0]);
+                check->json[0] = g_strdup("status != error");
+                delta_put_object(delta, RECORD_CHECK, check);
+        }
         host_stop(A);
         before = cluster.hosts[A].disk.committed;
         cluster.hosts[A].disk.committed = value_apply(before, delta);
@@ -106,11 +187,12 @@ static void assert_entries(const char *name, const char *plain, const char *comp
 }
 
 static void test_stored_comparisons(void) {
-        cluster_begin_before_upgrade(1);
+        cluster_begin_at_level(1, LEVEL_UNRECORDED);
         cluster.hosts[A].failing = "down";
-        store_comparison("down", "");
-        store_comparison("disabled", ",'disabled':true");
-        store_comparison("up", "");
+        add_plain_check("down", "");
+        add_plain_check("disabled", ",'disabled':true");
+        add_plain_check("up", "");
+        store_comparisons();
         cluster_play(5 * MINUTE);
         g_assert_cmpint(cluster_state("down"), ==, CHECK_DOWN);
 
@@ -122,6 +204,44 @@ static void test_stored_comparisons(void) {
         assert_entries("up", "status != error|b\\!=2", NULL);
         cluster_end();
 }
+
+static void test_more_comparisons_than_one_commit_takes(void) {
+        enum { N = CHANGES_BATCHED_MAX + 2 };
+        char names[N][16];
+
+        cluster_begin_at_level(1, LEVEL_UNRECORDED);
+        for (unsigned i = 0; i < N; i++) {
+                (void) g_snprintf(names[i], sizeof names[i], "api%u", i);
+                add_plain_check(names[i], ",'disabled':true");
+        }
+        store_comparisons();
+        host_upgrade(A);
+        assert_level(LEVEL_OWN);
+        for (unsigned i = 0; i < N; i++)
+                assert_entries(names[i], "b\\!=2", "status != error");
+        cluster_end();
+}
+
+/* The first rise has kept the entry, because its check was up. Now the target has a real outage. */
+static void test_second_rise_edits_no_check(void) {
+        uint64_t version;
+
+        cluster_begin_before_upgrade(1);
+        cluster.hosts[A].failing = "down";
+        add_plain_check("down", "");
+        store_comparisons();
+        cluster_play(5 * MINUTE);
+        g_assert_cmpint(cluster_state("down"), ==, CHECK_DOWN);
+        version = value_meta(cluster_value())->version;
+
+        host_upgrade(A);
+        assert_level(LEVEL_OWN);
+        assert_entries("down", "status != error|b\\!=2", NULL);
+        g_assert_cmpuint(value_meta(cluster_value())->version, ==, version);
+        cluster_end();
+}
+
+/* ---- what holds the level back ---- */
 
 /* It was upgraded, but it may return with the last release. */
 static void test_dead_member(void) {
@@ -241,8 +361,29 @@ static void test_never_falls(void) {
 /* ---- a new field ---- */
 
 #define TOO_NEW                                                                                             \
-        "The setting \"noindex\" needs all nodes to be upgraded from 1.8.0. Nothing was changed. Run "      \
-        "\"quctl doctor\" to see which node is missing."
+        "The setting \"noindex\" needs all nodes to be upgraded from " LEVEL_MIN_VERSION ". Nothing was changed. "   \
+        "Run \"quctl doctor\" to see which node is missing."
+
+static bool has_noindex(const ObjectType *type, const void *object) {
+        if (object && type == &document_type)
+                FOREACH (const Page, page, ((const Document *) object)->pages)
+                        if (page->noindex)
+                                return true;
+        return object && type == &page_type && ((const Page *) object)->noindex;
+}
+
+/* These tests take Page.noindex for a field of this release, so that they outlast each move of the levels.
+ * /field/find-newer tests the real function. */
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
+const Field *__real_object_find_newer(const ObjectType *type, const void *object, uint64_t level);
+const Field *__wrap_object_find_newer(const ObjectType *type, const void *object, uint64_t level);
+
+const Field *__wrap_object_find_newer(const ObjectType *type, const void *object, uint64_t level) {
+        if (level < LEVEL_OWN && has_noindex(type, object))
+                return object_field(&page_type, "noindex");
+        return __real_object_find_newer(type, object, level);
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 
 /* A is the master. */
 static void begin_with_page(unsigned taker) {
@@ -351,7 +492,13 @@ int main(int argc, char **argv) {
         g_test_add_func("/level/new-cluster", test_new_cluster);
         g_test_add_func("/level/single-node", test_single_node);
         g_test_add_func("/level/rises-after-the-last-node", test_rises_after_the_last_node);
+        g_test_add_func("/level/missing-record", test_missing_record);
+        g_test_add_func("/level/follower-stays-behind", test_follower_stays_behind);
+        g_test_add_func("/level/master-catches-up", test_master_catches_up);
+        g_test_add_func("/level/no-change-comes-first", test_no_change_comes_first);
         g_test_add_func("/level/stored-comparisons", test_stored_comparisons);
+        g_test_add_func("/level/many-stored-comparisons", test_more_comparisons_than_one_commit_takes);
+        g_test_add_func("/level/second-rise-edits-no-check", test_second_rise_edits_no_check);
         g_test_add_func("/level/dead-member", test_dead_member);
         g_test_add_data_func("/level/removal-of-an-older-member", NULL, test_removal_releases);
         g_test_add_data_func("/level/removal-of-a-dead-member", "dead", test_removal_releases);

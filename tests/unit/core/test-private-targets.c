@@ -558,37 +558,33 @@ static void test_votes_begin_again(void) {
         cluster_end();
 }
 
-/* ---- the upgrade; LEVEL_MIN ---- */
+/* ---- below LEVEL_2_0 ---- */
 
-static void test_false_down_ends_with_the_rise(void) {
-        prepare(1);
-        cluster_begin_before_upgrade(3);
-        add_check("nas", NAS);
-        assert_mails(MINUTE, "DOWN nas");
-        host_upgrade(0);
+/* A follower must choose the voters as its master of 2.0.0 does, which waits for no node to reach the target. */
+static void test_no_earned_votes_below_their_level(void) {
+        prepare(0);
+        cluster_begin_at_level(3, LEVEL_UNRECORDED);
         host_upgrade(1);
-        assert_mails(3 * MINUTE, "");
-        assert_voters("abc");
-        assert_note(NULL);
+        add_check("nas", NAS);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "nas", "{'probes':1}"));
+        g_assert_cmpuint(check_voters(cluster_value(), value_check(cluster_value(), "nas")).n, ==, 1);
 
-        host_upgrade(2);
-        cluster_play(MINUTE);
-        g_assert_cmpint(cluster_state("nas"), ==, CHECK_UP);
-        assert_voters("a");
+        host_upgrade(0);
+        assert_voters("abc");
         cluster_end();
 }
 
-static void test_dead_node_before_the_rise(void) {
-        prepare(3);
-        cluster_begin_before_upgrade(3);
-        add_check("nas", NAS);
-        host_upgrade(0);
-        host_upgrade(1);
+/* The dead node holds back only the level of this release. */
+static void test_votes_are_earned_beside_a_dead_node(void) {
+        prepare(1);
+        cluster_begin_at_level(3, LEVEL_UNRECORDED);
         host_stop(2);
-        assert_mails(4 * MINUTE, "DOWN c");
-        sights[0] = sights[1] = refused;
-        restart_all(2);
-        assert_mails(2 * MINUTE, "DOWN nas");
+        host_upgrade(1);
+        host_upgrade(0);
+        add_check("nas", NAS);
+        cluster_play(3 * MINUTE);
+        g_assert_cmpint(cluster_state("nas"), ==, CHECK_UP);
+        assert_voters("a");
         cluster_end();
 }
 
@@ -618,9 +614,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/private-targets/tries-become-rare", test_tries_become_rare);
         g_test_add_func("/private-targets/join-during-outage", test_join_during_outage);
         g_test_add_func("/private-targets/votes-begin-again", test_votes_begin_again);
-        g_test_add_func("/private-targets/false-down-ends-with-the-rise",
-                        test_false_down_ends_with_the_rise);
-        g_test_add_func("/private-targets/dead-node-before-the-rise", test_dead_node_before_the_rise);
+        g_test_add_func("/private-targets/not-earned-below-their-level", test_no_earned_votes_below_their_level);
+        g_test_add_func("/private-targets/earned-beside-a-dead-node", test_votes_are_earned_beside_a_dead_node);
         g_test_add_func("/private-targets/successor-during-outage", test_successor_during_outage);
         g_test_add_func("/private-targets/scope-of-the-name", test_scope_of_the_name);
         g_test_add_func("/private-targets/scope-reaches-the-master", test_scope_reaches_the_master);

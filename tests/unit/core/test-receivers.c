@@ -209,14 +209,19 @@ static void test_known_nodes(void) {
         }
 }
 
-static void test_known_nodes_before_the_upgrade(void) {
+/* At that level, a master of 2.0.0 refuses a beat that has the number. */
+static void test_known_nodes_below_their_level(void) {
+        const Beat *stored;
+
         cluster_options = (ClusterOptions){};
-        cluster_begin_before_upgrade(3);
+        cluster_begin_at_level(3, LEVEL_UNRECORDED);
         assert_done(cluster_change(
                         CHANGE_ADD, "check", NULL, "{'id':'job','name':'job','type':'beat','every':'10m'}"));
         submit((Beat){ .over_http = true, .known_nodes = 1 });
         cluster_play(MINUTE);
         g_assert_cmpint(cluster_state("job"), ==, CHECK_UP);
+        stored = value_object(cluster_value(), RECORD_BEAT, "job");
+        g_assert_cmpuint(stored->known_nodes, ==, 0);
         cluster_end();
 }
 
@@ -347,7 +352,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/receivers/other-node", test_other_node);
         g_test_add_func("/receivers/one-url", test_one_url);
         g_test_add_func("/receivers/known-nodes", test_known_nodes);
-        g_test_add_func("/receivers/known-nodes-before-the-upgrade", test_known_nodes_before_the_upgrade);
+        g_test_add_func("/receivers/known-nodes-below-their-level", test_known_nodes_below_their_level);
         g_test_add_func("/receivers/job-on-the-node", test_job_on_the_node);
         g_test_add_func("/receivers/restarts-meanwhile", test_restarts_meanwhile);
         g_test_add_func("/receivers/node-is-replaced", test_node_is_replaced);

@@ -1529,18 +1529,18 @@ class Beginnings(Case):
 
 
 class Versions(Case):
-    REFUSAL = ("error: The daemon has version 1.7.0, but this program needs 1.8.0 or later. "
+    REFUSAL = ("error: The daemon has version 1.8.0, but this program needs 2.0.0 or later. "
                "Upgrade quptime on that node, and restart the daemon.\n")
 
     def test_a_daemon_before_the_last_release_is_refused(self):
-        self.daemon("--version=1.7.0", "--fail=ListTrust=org.freedesktop.DBus.Error.UnknownMethod=no such method")
+        self.daemon("--version=1.8.0", "--fail=ListTrust=org.freedesktop.DBus.Error.UnknownMethod=no such method")
         for command in "status", "check list", "alert list", "trust list", "history", "cluster rotate-secret":
             self.assertEqual(self.error(*command.split(), status=1), self.REFUSAL, command)
         self.assertNotIn("RotateSecret", [call["member"] for call in self.calls()])
-        self.assertIn("1.8.0 or later", self.run_quctl("doctor", status=1).stdout)
+        self.assertIn("2.0.0 or later", self.run_quctl("doctor", status=1).stdout)
 
     def test_the_last_release_and_later_ones_are_accepted(self):
-        for version in "1.8.0", "1.10.0", "2.0.0":
+        for version in "2.0.0", "2.1.0", "10.0.0":
             daemon = self.daemon(f"--version={version}")
             self.assertIn("oncall", self.out("alert", "list"))
             self.end(daemon)

@@ -182,10 +182,10 @@ class Metrics(Case):
             self.assertEqual(self.curl("/probe?" + query)[0], status, query)
 
     def test_a_daemon_before_the_last_release_is_refused(self):
-        self.daemon("--version=1.7.0")
+        self.daemon("--version=1.8.0")
         answer = self.curl("/metrics")
         self.assertEqual(answer[0], 503)
-        self.assertIn("needs 1.8.0 or later", str(answer))
+        self.assertIn("needs 2.0.0 or later", str(answer))
 
     def test_not_initialized(self):
         self.daemon("--uninitialized")
@@ -380,11 +380,6 @@ class Beats(Case):
             self.assertEqual(self.beat(f"job/{TOKEN}{suffix}", "--header", f"Known-Nodes:{header}")[0], 200)
             sent = re.search(r'"known_nodes":\{"\w":(\d+)', self.calls("BeatWithToken")[-1])
             self.assertEqual(sent and sent[1], number, (suffix, header))
-
-    def test_daemon_without_known_nodes(self):
-        self.daemon("--fail=BeatWithToken=org.quptime1.Error.Invalid=unknown member")
-        self.assertEqual(self.beat(f"job/{TOKEN}")[0], 503)
-        self.assertEqual(["known_nodes" in call for call in self.calls("BeatWithToken")], [True, False])
 
     def test_says_that_it_takes_beats(self):
         self.daemon()

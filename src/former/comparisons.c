@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "cluster/stored-comparisons.h"
+#include "former/comparisons.h"
 
 #include "config/json-entries.h"
 #include "wire/codec.h"
@@ -29,8 +29,8 @@ static Change *edit_to(const Check *sorted) {
         return change;
 }
 
-GPtrArray *stored_comparisons_edits(const Value *value) {
-        GPtrArray *edits = g_ptr_array_new();
+GPtrArray *former_comparisons_edits(const Value *value) {
+        GPtrArray *edits = object_list_new(&change_type);
         size_t n;
         Record *const *records = value_slice(value, RECORD_CHECK, &n);
 
