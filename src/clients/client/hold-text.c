@@ -1,6 +1,4 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include <string.h>
-
 #include "client/hold-text.h"
 
 #include "base/text.h"
@@ -26,13 +24,8 @@ char *past_time_text(usec_t realtime_usec, usec_t now_realtime) {
 
 char *duration_text(usec_t usec) {
         const usec_t unit = usec < 5 * USEC_PER_SEC ? USEC_PER_MSEC : USEC_PER_SEC;
-        char *text = usec_to_duration(usec_add(usec, unit / 2) / unit * unit);
 
-        if (g_str_has_suffix(text, "m0s"))
-                text[strlen(text) - strlen("0s")] = '\0';
-        if (g_str_has_suffix(text, "h0m"))
-                text[strlen(text) - strlen("0m")] = '\0';
-        return text;
+        return usec_to_short_duration(usec_add(usec, unit / 2) / unit * unit);
 }
 
 /* The time passes while a round confirms the state, or if there is no master. */

@@ -144,6 +144,16 @@ char *usec_to_duration(usec_t usec) {
         return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
 }
 
+char *usec_to_short_duration(usec_t usec) {
+        char *text = usec_to_duration(usec);
+
+        if (g_str_has_suffix(text, "m0s"))
+                text[strlen(text) - strlen("0s")] = '\0';
+        if (g_str_has_suffix(text, "h0m"))
+                text[strlen(text) - strlen("0m")] = '\0';
+        return text;
+}
+
 usec_t usec_distance(usec_t a, usec_t b) {
         return a > b ? a - b : b - a;
 }

@@ -32,6 +32,8 @@ int usec_from_duration(const char *text, usec_t *ret);
 
 /* The text Go's Duration.String() prints: "30s", "1m30s", "1.5s", "0s". Caller frees with g_free(). */
 char *usec_to_duration(usec_t usec);
+/* Likewise without the zeros at its end, as people write it: "1h" for "1h0m0s". */
+[[nodiscard]] char *usec_to_short_duration(usec_t usec);
 
 /* Wall clock microseconds since the epoch <-> "2026-05-12T15:01:32Z" (whole seconds when without_fraction,
  * else up to six digits). RFC 3339 has no time after the year 9999: whatever is later is written as its last

@@ -53,6 +53,20 @@ static void test_durations(void) {
         }
 }
 
+static void test_short_durations(void) {
+        static const char *const texts[] = { "0s", "500ms", "10s", "1m", "10m", "1m30s", "1h", "1h30m",
+                "1h0m10s" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+                g_autofree char *text = nullptr;
+                usec_t usec;
+
+                g_assert_cmpint(usec_from_duration(texts[i], &usec), ==, 0);
+                text = usec_to_short_duration(usec);
+                g_assert_cmpstr(text, ==, texts[i]);
+        }
+}
+
 static void test_duration_forms(void) {
         static const struct {
                 const char *text;
@@ -184,6 +198,7 @@ int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/usec/arithmetic", test_arithmetic);
         g_test_add_func("/usec/durations", test_durations);
+        g_test_add_func("/usec/short-durations", test_short_durations);
         g_test_add_func("/usec/longest-duration", test_longest_duration);
         g_test_add_func("/usec/durations/forms", test_duration_forms);
         g_test_add_func("/usec/times", test_times);
