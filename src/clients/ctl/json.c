@@ -57,7 +57,7 @@ void json_append_object(
                         codec_append_settings(json, *FIELD_AT(GPtrArray *const, field, object));
                         continue;
                 }
-                codec_append_name(json, field);
+                codec_append_name(json, field->name);
                 value = value_of_disabled(type, field, object);
                 if (value)
                         g_string_append(json, value);

@@ -65,8 +65,10 @@ int codec_decode_input(const ObjectType *type, const char *bytes, size_t size, u
 int codec_update_input(const ObjectType *type, const char *bytes, size_t size, void *object, bool *ret_named,
                 Diagnostic **reterr, char **reterr_text);
 
-void codec_append_text(GString *s, const char *text); /* as a JSON string */
-/* Begins a member of an open object: a comma unless it is the first, the name, and a colon. */
-void codec_append_name(GString *s, const Field *field);
+void codec_append_text(GString *s, const char *text);   /* as a JSON string */
+void codec_append_texts(GString *s, char *const *strv); /* as an array of strings; strv may be NULL */
+/* Begins a member of an open object: a comma unless it is the first, the name, and a colon. The name must
+ * need no escaping, like that of a field. wire/json-writer.h writes whole members. */
+void codec_append_name(GString *s, const char *name);
 /* Appends a FIELD_SETTINGS as users see it, to an open object that already has a member. */
 void codec_append_settings(GString *s, const GPtrArray *settings);

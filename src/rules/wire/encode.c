@@ -111,7 +111,7 @@ static void append_integer(GString *s, int64_t value) {
         text_append_number(s, value < 0 ? 0 - (uint64_t) value : (uint64_t) value);
 }
 
-static void append_strv(GString *s, char *const *strv) {
+void codec_append_texts(GString *s, char *const *strv) {
         g_string_append_c(s, '[');
         for (size_t i = 0; strv && strv[i]; i++) {
                 if (i > 0)
@@ -183,7 +183,7 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
                 break;
         }
         case FIELD_STRV:
-                append_strv(s, *FIELD_AT(char **const, field, object));
+                codec_append_texts(s, *FIELD_AT(char **const, field, object));
                 break;
         case FIELD_OBJECT: {
                 const void *child = *FIELD_AT(void *const, field, object);
@@ -206,12 +206,11 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
         }
 }
 
-/* The name of a field needs no escaping. */
-void codec_append_name(GString *s, const Field *field) {
+void codec_append_name(GString *s, const char *name) {
         if (s->str[s->len - 1] != '{')
                 g_string_append_c(s, ',');
         g_string_append_c(s, '"');
-        append_bytes(s, field->name, strlen(field->name));
+        append_bytes(s, name, strlen(name));
         append_bytes(s, "\":", 2);
 }
 
@@ -263,7 +262,7 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
                                 object_field_is_empty(field, object))
                         continue;
 
-                codec_append_name(s, field);
+                codec_append_name(s, field->name);
                 codec_encode_field(field, object, flags, s);
         }
         g_string_append_c(s, '}');

@@ -6,5 +6,6 @@ room_sources = files(
         'encode.c',
         'frame.c',
         'json-path.c',
+        'json-writer.c',
         'scan.c',
 )
