@@ -19,3 +19,4 @@ static const Field not_up_fields[] = {
         FIELD(NotUp, detail, FIELD_STRING),
 };
 const ObjectType not_up_type = OBJECT_TYPE(NotUp, "check", not_up_fields);
+const char *const not_up_token_fields[] = { "name", "state", "detail", nullptr };

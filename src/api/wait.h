@@ -24,3 +24,4 @@ typedef struct NotUp {
         char *detail;
 } NotUp;
 DECLARE_OBJECT(NotUp, not_up);
+extern const char *const not_up_token_fields[]; /* those that the HTTP API shows; ends with NULL */

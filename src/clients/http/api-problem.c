@@ -6,7 +6,7 @@
 #include <libsoup/soup.h>
 
 #include "base/text.h"
-#include "wire/codec.h"
+#include "wire/json-writer.h"
 
 static const unsigned statuses[] = {
         [TOKEN_DONE] = 200,
@@ -64,25 +64,22 @@ static const char *title_of(unsigned status) {
         return status == 431 ? "Request Header Fields Too Large" : soup_status_get_phrase(status);
 }
 
-static void append_member(GString *json, const char *name, const char *text) {
-        g_string_append_printf(json, ",\"%s\":", name);
-        codec_append_text(json, text);
-}
-
 char *api_problem_json(const ApiProblem *problem) {
-        GString *json = g_string_new("{\"type\":\"about:blank\"");
+        GString *json = g_string_new(nullptr);
 
         assert(problem);
 
-        append_member(json, "title", title_of(problem->status));
-        g_string_append_printf(json, ",\"status\":%u", problem->status);
-        append_member(json, "code", problem->code);
-        append_member(json, "detail", problem->detail);
+        json_writer_begin_object(json);
+        json_writer_add_text(json, "type", "about:blank");
+        json_writer_add_text(json, "title", title_of(problem->status));
+        json_writer_add_number(json, "status", problem->status);
+        json_writer_add_text(json, "code", problem->code);
+        json_writer_add_text(json, "detail", problem->detail);
         if (problem->field)
-                append_member(json, "field", problem->field);
-        if (problem->members && g_str_has_prefix(problem->members, "{\""))
-                g_string_append_printf(json, ",%s\n", problem->members + 1);
-        else
-                g_string_append(json, "}\n");
+                json_writer_add_text(json, "field", problem->field);
+        if (problem->members)
+                json_writer_add_members(json, problem->members);
+        json_writer_end_object(json);
+        g_string_append_c(json, '\n');
         return g_string_free(json, /* free_segment= */ FALSE);
 }

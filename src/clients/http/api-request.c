@@ -8,7 +8,7 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "wire/codec.h"
+#include "wire/json-writer.h"
 
 #define BEARER "Bearer "
 #define TOKEN_MAX_BYTES 256
@@ -85,19 +85,14 @@ static int refuse_parameter(const char *name, const char *detail, ApiProblem *re
 }
 
 /* All values are strings, which the daemon converts to numbers. A list is separated by commas. */
-static void append_value(GString *json, const Field *field, const char *value) {
-        g_auto(GStrv) entries = NULL;
+static void add_value(GString *json, const Field *field, const char *value) {
+        g_auto(GStrv) entries = nullptr;
 
         if (field->type != FIELD_STRV)
-                return codec_append_text(json, value);
+                return json_writer_add_text(json, field->name, value);
 
         entries = g_strsplit(value, ",", -1);
-        g_string_append_c(json, '[');
-        for (char **entry = entries; *entry; entry++) {
-                g_string_append(json, entry > entries ? "," : "");
-                codec_append_text(json, *entry);
-        }
-        g_string_append_c(json, ']');
+        json_writer_add_texts(json, field->name, entries);
 }
 
 /* pair: "NAME=VALUE", which is overwritten. seen: of Field. No value can have a space, so "+" stays, as in
@@ -122,23 +117,24 @@ static int append_parameter(GString *json, char *pair, GHashTable *seen, ApiProb
                 return refuse_parameter(
                                 pair, "The parameter is empty. Name a tag, or leave it out.", reterr);
 
-        g_string_append_printf(json, "%s\"%s\":", json->len > 1 ? "," : "", field->name);
-        append_value(json, field, value);
+        add_value(json, field, value);
         return 0;
 }
 
 static int parse_filter(const char *query, char **ret, ApiProblem *reterr) {
         g_autoptr(GHashTable) seen = g_hash_table_new(g_direct_hash, g_direct_equal);
         g_auto(GStrv) pairs = g_strsplit(query, "&", -1);
-        g_autoptr(GString) json = g_string_new("{");
+        g_autoptr(GString) json = g_string_new(nullptr);
 
+        json_writer_begin_object(json);
         for (char **pair = pairs; *pair; pair++) {
                 const int r = **pair ? append_parameter(json, *pair, seen, reterr) : 0;
 
                 if (r < 0)
                         return r;
         }
-        *ret = g_strconcat(json->str, "}", NULL);
+        json_writer_end_object(json);
+        *ret = g_string_free(TAKE_PTR(json), /* free_segment= */ FALSE);
         return 0;
 }
 
@@ -211,11 +207,22 @@ char *api_request_arguments(const ApiRequest *request, usec_t deadline_usec, uin
         assert(request);
         assert(request->route->method);
 
-        g_string_printf(json,
-                        "{\"method\":\"%s\",\"deadline\":%" G_GUINT64_FORMAT ",\"call\":%" G_GUINT64_FORMAT,
-                        request->route->method, deadline_usec, call);
-        codec_append_text(g_string_append(json, ",\"name\":"), request->name);
-        codec_append_text(g_string_append(json, ",\"text\":"), request->text);
-        codec_append_text(g_string_append(json, ",\"token\":"), request->token);
-        return g_string_free(g_string_append_c(json, '}'), /* free_segment= */ FALSE);
+        json_writer_begin_object(json);
+        json_writer_add_text(json, "method", request->route->method);
+        json_writer_add_number(json, "deadline", deadline_usec);
+        json_writer_add_number(json, "call", call);
+        json_writer_add_text(json, "name", request->name);
+        json_writer_add_text(json, "text", request->text);
+        json_writer_add_text(json, "token", request->token);
+        json_writer_end_object(json);
+        return g_string_free(json, /* free_segment= */ FALSE);
+}
+
+char *api_cancel_arguments(uint64_t call) {
+        GString *json = g_string_new(nullptr);
+
+        json_writer_begin_object(json);
+        json_writer_add_number(json, "call", call);
+        json_writer_end_object(json);
+        return g_string_free(json, /* free_segment= */ FALSE);
 }

@@ -34,3 +34,5 @@ int api_request_parse(
 
 /* As client_ask() takes them. Free them with secret_free(). */
 char *api_request_arguments(const ApiRequest *request, usec_t deadline_usec, uint64_t call);
+/* Those of CancelCall(). The caller frees them. */
+[[nodiscard]] char *api_cancel_arguments(uint64_t call);

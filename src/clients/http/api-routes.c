@@ -27,7 +27,7 @@ const ApiRoute api_routes[] = {
                         "Acknowledge outages" },
         { "POST", "unacknowledge", 0, "Unacknowledge", "Selection", "Names", "unacknowledge",
                         "End acknowledgements" },
-        { "POST", "wait", API_WAITS, "WaitForChecks", "Wait", "WaitResult", "wait",
+        { "POST", "wait", 0, "WaitForChecks", "Wait", "WaitResult", "wait",
                         "Wait until new probes show that the checks are up" },
         { "GET", "openapi.json", 0, NULL, NULL, "Description", "getDescription", "Read this description" },
         {},

@@ -11,7 +11,6 @@
 typedef enum ApiRouteFlags {
         API_NAMED = 1 << 0, /* the path continues with "/NAME" */
         API_LIST = 1 << 1,  /* the query is a TokenFilter */
-        API_WAITS = 1 << 2, /* for up to API_WAIT_MAX_USEC */
 } ApiRouteFlags;
 
 typedef struct ApiRoute {

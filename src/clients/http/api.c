@@ -34,6 +34,7 @@ typedef struct ApiCall {
         GQueue caller; /* the Request; empty if it was dropped */
         uint64_t number;
         usec_t deadline_usec;
+        bool is_wait; /* METHOD_TOKEN_WAITS */
         bool is_cancelled;
 } ApiCall;
 
@@ -111,16 +112,12 @@ static char *problem_of_pool(unsigned status, const char *text) {
 
 /* ---- calls ---- */
 
-static bool is_wait(const ApiCall *call) {
-        return call->request.route->flags & API_WAITS;
-}
-
 static bool has_room(const HttpApi *api, const ApiCall *call) {
         unsigned n_waits = 0;
 
         FOREACH (const ApiCall, other, api->calls)
-                n_waits += is_wait(other);
-        return api->calls->len < API_CALLS_MAX && (!is_wait(call) || n_waits < WAITS_MAX);
+                n_waits += other->is_wait;
+        return api->calls->len < API_CALLS_MAX && (!call->is_wait || n_waits < WAITS_MAX);
 }
 
 static void start_calls(HttpApi *api);
@@ -142,10 +139,10 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
 static void start_call(HttpApi *api, ApiCall *call) {
         _cleanup_(secret_freep) char *arguments =
                         api_request_arguments(&call->request, call->deadline_usec, call->number);
-        const unsigned timeout_sec = is_wait(call) ? WAIT_TIMEOUT_SEC : CALL_TIMEOUT_SEC;
+        const unsigned timeout_sec = call->is_wait ? WAIT_TIMEOUT_SEC : CALL_TIMEOUT_SEC;
 
         g_ptr_array_add(api->calls, call);
-        if (is_wait(call))
+        if (call->is_wait)
                 request_wait_long(g_queue_peek_head(&call->caller), &call->caller, timeout_sec);
         client_ask_once(client_loop_client(api->loop), BUS_METHOD_WITH_TOKEN, arguments,
                         timeout_sec * USEC_PER_SEC, on_answer, call);
@@ -169,7 +166,7 @@ static void on_cancelled(void *userdata, const ClientError *error, const Answer 
 }
 
 static void cancel(HttpApi *api, ApiCall *call) {
-        g_autofree char *arguments = g_strdup_printf("{\"call\":%" G_GUINT64_FORMAT "}", call->number);
+        g_autofree char *arguments = api_cancel_arguments(call->number);
 
         call->is_cancelled = true;
         client_ask(client_loop_client(api->loop), "CancelCall", arguments, on_cancelled,
@@ -191,7 +188,7 @@ static void on_abandoned(void *userdata) {
                 }
         }
         FOREACH (ApiCall, call, api->calls)
-                if (is_wait(call) && call->caller.length == 0 && !call->is_cancelled)
+                if (call->is_wait && call->caller.length == 0 && !call->is_cancelled)
                         cancel(api, call);
 }
 
@@ -212,7 +209,11 @@ static void queue_call(HttpApi *api, Request *request, ApiRequest *parsed) {
         ApiCall *call = g_new(ApiCall, 1);
 
         *call = (ApiCall){
-                .api = api, .request = *parsed, .number = ++api->last_number, .deadline_usec = new_deadline()
+                .api = api,
+                .request = *parsed,
+                .number = ++api->last_number,
+                .deadline_usec = new_deadline(),
+                .is_wait = method_has_flag(parsed->route->method, METHOD_TOKEN_WAITS),
         };
         *parsed = (ApiRequest){};
         request_wait(request, &call->caller);

@@ -32,7 +32,7 @@ static const Schema schemas[] = {
         { "Acknowledgement", &acknowledge_request_type, false,
                         NAMES("checks", "tags", "duration", "reason") },
         { "Wait", &wait_request_type, false, NAMES("checks", "tags", "timeout") },
-        { "NotUp", &not_up_type, false, NAMES("name", "state", "detail") },
+        { "NotUp", &not_up_type, false, not_up_token_fields },
 };
 
 /* An object with one array. */
@@ -245,7 +245,7 @@ static bool may_end_in(const ApiRoute *route, TokenOutcome outcome) {
         case TOKEN_TOO_LARGE:
                 return route->request;
         case TOKEN_NOT_UP:
-                return route->flags & API_WAITS;
+                return method_has_flag(route->method, METHOD_TOKEN_WAITS);
         default:
                 return true;
         }

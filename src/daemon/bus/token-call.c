@@ -10,6 +10,7 @@
 #include "bus/internal.h"
 #include "bus/token-reply.h"
 #include "loop/timer.h"
+#include "wire/json-writer.h"
 
 /* ---- rates ---- */
 
@@ -70,7 +71,7 @@ static int run_inner(
                 .message = outer->message,
                 .method = method,
                 .id = outer->id,
-                .dictionary = g_string_new(*outer->text ? outer->text : "{}"),
+                .dictionary = g_string_new(*outer->text ? outer->text : JSON_EMPTY_OBJECT),
         };
         const TokenCaller caller = {
                 .token = token,

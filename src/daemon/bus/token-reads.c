@@ -14,6 +14,7 @@
 #include "cluster/tag-index.h"
 #include "model/tags.h"
 #include "wire/codec.h"
+#include "wire/json-writer.h"
 
 typedef struct Listing Listing;
 
@@ -145,15 +146,17 @@ static void append_page(const Listing *listing, GString *json) {
         GTreeNode *node = g_tree_node_first(listing->found);
         const char *last = "";
 
-        g_string_append_printf(json, "{\"%s\":[", listing->resource->plural);
+        json_writer_begin_object(json);
+        codec_append_name(json, listing->resource->plural);
+        json_writer_begin_array(json);
         for (size_t i = 0; node && i < listing->limit; i++, node = g_tree_node_next(node)) {
-                g_string_append(json, i > 0 ? "," : "");
+                json_writer_begin_element(json);
                 listing->resource->append(json, listing->bus, listing->token, g_tree_node_value(node));
                 last = g_tree_node_key(node);
         }
-        g_string_append(json, "],\"next\":");
-        codec_append_text(json, node ? last : "");
-        g_string_append_c(json, '}');
+        json_writer_end_array(json);
+        json_writer_add_text(json, "next", node ? last : "");
+        json_writer_end_object(json);
 }
 
 static int compare_ids(const void *a, const void *b) {

@@ -13,16 +13,9 @@
 #include "bus/token-rows.h"
 #include "config/error-text.h"
 #include "wire/codec.h"
+#include "wire/json-writer.h"
 
 #define RETRY_AFTER_SEC 1 /* the price of a change, and less than an election takes */
-
-static bool is_wait(const Method *method) {
-        return g_str_equal(method->name, "WaitForChecks");
-}
-
-static bool is_removal(const Method *method) {
-        return g_str_equal(method->name, "RemoveCheck") || g_str_equal(method->name, "RemoveWindow");
-}
 
 static int send_reply(sd_bus_message *call, TokenReply reply) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *message = NULL;
@@ -58,7 +51,7 @@ int token_refuse(sd_bus_message *call, TokenOutcome outcome, const char *detail)
 static TokenOutcome outcome_of(const Method *method, ChangeOutcome outcome) {
         switch (outcome) {
         case CHANGE_NOT_FOUND:
-                if (is_removal(method)) /* so the call is safe to repeat */
+                if (method->flags & METHOD_TOKEN_REMOVES) /* so the call is safe to repeat */
                         return TOKEN_REMOVED;
                 /* Only a read has a name that is not in its body. */
                 return method->action ? TOKEN_INVALID : TOKEN_NOT_FOUND;
@@ -131,24 +124,24 @@ int token_reply_error(Bus *bus, sd_bus_message *call, const Method *method, cons
 /* ---- answers ---- */
 
 static int reply_wait(sd_bus_message *call, const Answer *results) {
-        static const char *const shown[] = { "name", "state", "detail", NULL };
         g_autoptr(GString) json = g_string_new(NULL);
         g_autofree char *detail = NULL;
-        const char *comma = "";
 
+        json_writer_begin_object(json);
         if (results->up) {
-                g_string_printf(json, "{\"total\":%" G_GUINT64_FORMAT "}", results->total);
+                json_writer_add_number(json, "total", results->total);
+                json_writer_end_object(json);
                 return token_reply_body(call, TOKEN_DONE, json);
         }
 
-        g_string_append(json, "{\"checks\":[");
+        codec_append_name(json, "checks");
+        json_writer_begin_array(json);
         FOREACH (const NotUp, row, results->not_up) {
-                g_string_append_printf(json, "%s{", comma);
-                token_append_fields(json, &not_up_type, row, shown);
-                g_string_append_c(json, '}');
-                comma = ",";
+                json_writer_begin_element(json);
+                token_append_not_up(json, row);
         }
-        g_string_append(json, "]}");
+        json_writer_end_array(json);
+        json_writer_end_object(json);
         detail = g_strdup_printf("Not up in time: %u of %" G_GUINT64_FORMAT ".",
                         list_length(results->not_up), results->total);
         return send_reply(
@@ -167,18 +160,17 @@ static int reply_put(Bus *bus, sd_bus_message *call, const ApiToken *token, cons
         else if (window && api_token_owns(token, window->owner))
                 token_append_window(json, bus, token, window);
         else
-                g_string_append(json, "{}");
+                g_string_append(json, JSON_EMPTY_OBJECT);
         return token_reply_body(call, answer->created ? TOKEN_CREATED : TOKEN_DONE, json);
 }
 
 static int reply_names(sd_bus_message *call, char *const *names) {
-        g_autoptr(GString) json = g_string_new("{\"checks\":[");
+        g_autoptr(GString) json = g_string_new(nullptr);
 
-        for (char *const *name = names; name && *name; name++) {
-                g_string_append(json, name > names ? "," : "");
-                codec_append_text(json, *name);
-        }
-        return token_reply_body(call, TOKEN_DONE, g_string_append(json, "]}"));
+        json_writer_begin_object(json);
+        json_writer_add_texts(json, "checks", names);
+        json_writer_end_object(json);
+        return token_reply_body(call, TOKEN_DONE, json);
 }
 
 int token_reply_answer(Bus *bus, sd_bus_message *call, const Method *method, const char *token_id,
@@ -193,14 +185,15 @@ int token_reply_answer(Bus *bus, sd_bus_message *call, const Method *method, con
         token = value_object(manager_value(bus->manager), RECORD_TOKEN, token_id);
         if (!token)
                 return token_refuse(call, TOKEN_BAD, TOKEN_WRONG_TEXT);
-        if (is_wait(method) && answer->outcome == CHANGE_REFUSED) /* the node is busy, or stops */
+        /* The node is busy, or stops. */
+        if (method->flags & METHOD_TOKEN_WAITS && answer->outcome == CHANGE_REFUSED)
                 return send_refusal(call, TOKEN_TOO_MANY, answer->text, answer->error);
         if (answer->outcome != CHANGE_DONE)
                 return send_refusal(call, outcome_of(method, answer->outcome), answer->text, answer->error);
 
-        if (is_wait(method))
+        if (method->flags & METHOD_TOKEN_WAITS)
                 return reply_wait(call, answer->results);
-        if (is_removal(method))
+        if (method->flags & METHOD_TOKEN_REMOVES)
                 return send_reply(call, (TokenReply){ .outcome = TOKEN_REMOVED });
         return text_is_set(answer->id) ? reply_put(bus, call, token, answer)
                                        : reply_names(call, answer->affected);

@@ -2,44 +2,32 @@
 #include "bus/token-rows.h"
 
 #include <assert.h>
-#include <string.h>
 
 #include "bus/internal.h"
 #include "cluster/periods.h"
 #include "config/json-entries.h"
 #include "wire/codec.h"
+#include "wire/json-writer.h"
 
-/* "1h0m0s" becomes "1h", as people write it. */
 static void append_duration(GString *json, usec_t duration) {
-        g_autofree char *text = usec_to_duration(duration);
+        g_autofree char *text = usec_to_short_duration(duration);
 
-        if (g_str_has_suffix(text, "m0s"))
-                text[strlen(text) - strlen("0s")] = '\0';
-        if (g_str_has_suffix(text, "h0m"))
-                text[strlen(text) - strlen("0m")] = '\0';
         codec_append_text(json, text);
 }
 
-static void append_member(GString *json, const Field *field, const void *object) {
-        if (json->str[json->len - 1] != '{')
-                g_string_append_c(json, ',');
-        codec_append_text(json, field->name);
-        g_string_append_c(json, ':');
+static void append_field(GString *json, const Field *field, const void *object) {
+        codec_append_name(json, field->name);
         if (field->type == FIELD_DURATION)
                 append_duration(json, *FIELD_AT(const usec_t, field, object));
         else
                 codec_encode_field(field, object, CODEC_SHOWN, json);
 }
 
-void token_append_fields(
+/* Appends the named fields to an open object, also empty ones. names ends with NULL. */
+static void append_fields(
                 GString *json, const ObjectType *type, const void *object, const char *const *names) {
-        assert(json && json->len > 0);
-        assert(type);
-        assert(object);
-        assert(names);
-
         for (; *names; names++)
-                append_member(json, object_field(type, *names), object);
+                append_field(json, object_field(type, *names), object);
 }
 
 /* Only what was sent. A client such as Terraform takes every addition for a drift. */
@@ -49,7 +37,7 @@ static void append_settings(GString *json, const ObjectType *type, const void *o
 
                 if (is_readable &&
                                 (field->flags & FIELD_KEEP_EMPTY || !object_field_is_empty(field, object)))
-                        append_member(json, field, object);
+                        append_field(json, field, object);
         }
 }
 
@@ -65,9 +53,9 @@ void token_append_status(GString *json, Bus *bus, const ApiToken *token, const v
         info->check.tags = g_strdupv(check->tags);
         show_check_state(bus, check, info);
 
-        g_string_append_c(json, '{');
-        token_append_fields(json, &check_info_type, info, token_status_fields);
-        g_string_append_c(json, '}');
+        json_writer_begin_object(json);
+        append_fields(json, &check_info_type, info, token_status_fields);
+        json_writer_end_object(json);
 }
 
 void token_append_check(GString *json, Bus *bus, const ApiToken *token, const void *object) {
@@ -84,9 +72,9 @@ void token_append_check(GString *json, Bus *bus, const ApiToken *token, const vo
         if (!api_token_may_probe_any(token)) /* the master has turned it off */
                 sent.follow = FOLLOW_ON;
 
-        g_string_append_c(json, '{');
+        json_writer_begin_object(json);
         append_settings(json, &check_type, &sent);
-        g_string_append_c(json, '}');
+        json_writer_end_object(json);
 }
 
 void token_append_window(GString *json, Bus *bus, const ApiToken *token, const void *object) {
@@ -97,8 +85,17 @@ void token_append_window(GString *json, Bus *bus, const ApiToken *token, const v
         assert(object);
 
         info = periods_of_window(manager_value(bus->manager), object, manager_time(bus->manager));
-        g_string_append_c(json, '{');
+        json_writer_begin_object(json);
         append_settings(json, &maintenance_type, object);
-        token_append_fields(json, &maintenance_info_type, info, token_window_fields);
-        g_string_append_c(json, '}');
+        append_fields(json, &maintenance_info_type, info, token_window_fields);
+        json_writer_end_object(json);
+}
+
+void token_append_not_up(GString *json, const NotUp *row) {
+        assert(json);
+        assert(row);
+
+        json_writer_begin_object(json);
+        append_fields(json, &not_up_type, row, not_up_token_fields);
+        json_writer_end_object(json);
 }

@@ -4,6 +4,7 @@
 /* What a token reads of a check or a window, as one JSON object. The rows of the bus would not do: they have
  * headers, the queries of URLs and the names of alerts, and they fill in defaults. */
 
+#include "api/wait.h"
 #include "bus/connection.h"
 
 typedef void token_row_t(GString *json, Bus *bus, const ApiToken *token, const void *object);
@@ -12,6 +13,4 @@ token_row_t token_append_status; /* of a Check that the token sees */
 token_row_t token_append_check;  /* of a Check that it owns */
 token_row_t token_append_window; /* of a Maintenance that it owns */
 
-/* Appends the named fields to an open object, also empty ones. names ends with NULL. */
-void token_append_fields(
-                GString *json, const ObjectType *type, const void *object, const char *const *names);
+void token_append_not_up(GString *json, const NotUp *row);
