@@ -11,6 +11,7 @@ foreach lint : [
         ['format-plain', 'format.py', []],
         ['journal', 'journal.py', []],
         ['bus', 'bus.py', []],
+        ['api', 'api.py', []],
         ['man', 'man.py', [interfaces_manual] + yaml_manuals + page_manuals],
         ['named-tests', 'named_tests.py', []],
         ['words', 'words.py', []],

@@ -160,6 +160,9 @@ TESTS = {
         "phrases.py", "phrases", "src/rules/wording/reader.c:2: only", "PHRASE_ON_FIRE is new", "lacks the kind on-fire",
         ": 3 complaints"
     ),
+    "an API that pastes JSON": in_tree(
+        "api.py", "api", "token-reply.c:2: pastes JSON", 'token-reply.c:5: compares the name "RemoveCheck"', ": 4 complaints"
+    ),
     "a file without licence": in_tree("spdx.py", "spdx", "src/nameless.c:1: no line"),
     "a script without licence": in_tree("spdx.py", "spdx", "src/script:1: no line"),
     "a test that does not exist": in_tree(

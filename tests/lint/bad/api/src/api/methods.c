@@ -1,0 +1,3 @@
+const Method methods[] = {
+        { "RemoveCheck", "s name", "", NULL, METHOD_TOKEN },
+};
