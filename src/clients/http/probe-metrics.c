@@ -154,8 +154,7 @@ static bool has_lookup(CheckKind kind) {
 }
 
 static bool has_certificate(CheckKind kind) {
-        return kind == CHECK_HTTP || kind == CHECK_TLS || kind == CHECK_GRPC ||
-               check_kind_has(kind, KIND_DATABASE);
+        return check_kind_has(kind, KIND_CERTIFICATE);
 }
 
 static const struct {

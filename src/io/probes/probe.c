@@ -66,7 +66,7 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
 }
 
 static bool is_unencrypted(const Check *check) {
-        if (check->type == CHECK_GRPC)
+        if (check_kind_has(check->type, KIND_HEADERS | KIND_TLS_FIRST))
                 return !check_begins_with_tls(check);
         return g_ascii_strncasecmp(check->target, "http:", strlen("http:")) == 0;
 }

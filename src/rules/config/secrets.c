@@ -12,6 +12,7 @@
 #include "model/command-login.h"
 #include "model/credential.h"
 #include "model/document-list.h"
+#include "model/kinds.h"
 #include "model/proxy.h"
 
 bool secret_is_mark(const char *value) {
@@ -96,7 +97,9 @@ static bool user_information(const char *target, size_t *ret_begin, size_t *ret_
 
 /* Everything that decides which server receives the secrets of a check. */
 static char *destination_of(const Check *check) {
-        const char *server_name = check->type == CHECK_GRPC ? check->server_name : check->http_server_name;
+        const char *server_name = check_kind_has(check->type, KIND_HEADERS | KIND_SERVER_NAME)
+                                          ? check->server_name
+                                          : check->http_server_name;
         g_autofree char *target = check_target_without_login(check);
         GString *s = g_string_new_len(target, url_split(target, LOGIN_STRICT).path - target);
 

@@ -267,7 +267,7 @@ Diagnostic *certificates_problem(const char *field, const char *pem) {
 }
 
 static Diagnostic *validate_client(const Check *check) {
-        const bool may_lack_tls = check_is_database(check) || check->type == CHECK_GRPC;
+        const bool may_lack_tls = check_kind_has(check->type, KIND_TLS_FIRST);
         const char *key = check->client_key;
 
         if (text_is_set(check->client_cert) != text_is_set(key))

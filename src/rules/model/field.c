@@ -160,18 +160,10 @@ void *object_copy(const ObjectType *type, const void *object) {
 }
 
 bool field_is_of_kind(const Field *field, const char *kind) {
-        g_auto(GStrv) kinds = NULL;
-
         assert(field);
         assert(kind);
 
-        if (!field->kinds)
-                return true;
-        kinds = g_strsplit_set(field->kinds, "! ", -1);
-        for (char **word = kinds; *word; word++)
-                if (kind_is_meant_by(kind, *word))
-                        return *field->kinds != '!';
-        return *field->kinds == '!';
+        return !field->kinds || kinds_include(field->kinds, kind, kind_traits(kind));
 }
 
 const char *field_allowed_controls(const Field *field) {

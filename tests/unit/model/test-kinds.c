@@ -32,10 +32,12 @@ static void expect_traits(CheckKind kind) {
                 g_assert_true(check_kind_has(kind, KIND_DATABASE | KIND_TLS_FIRST));
         if (info->tls_port > 0 || info->tls_schemes)
                 g_assert_true(check_kind_has(kind, KIND_TLS_FIRST));
-        if (info->schemes || info->traits != 0)
+        if (info->schemes || info->traits & (KIND_LOGIN | KIND_SQL_CLIENT))
                 g_assert_true(is_database);
         if (is_database)
                 g_assert_true(info->form == TARGET_ADDRESS && info->port > 0);
+        if (is_database || info->traits & (KIND_TLS_FIRST | KIND_SERVER_NAME | KIND_HEADERS))
+                g_assert_true(check_kind_has(kind, KIND_DIALS | KIND_CERTIFICATE));
 }
 
 static void expect_options(CheckKind kind) {
@@ -44,8 +46,7 @@ static void expect_options(CheckKind kind) {
         g_assert_cmpint(has_field(kind, "resolvers"), ==, has_host || kind == CHECK_DOMAIN);
         g_assert_cmpint(has_field(kind, "ip"), ==, has_host && kind != CHECK_DNS);
         g_assert_cmpint(has_field(kind, "slower_than"), ==, has_host && kind != CHECK_ICMP);
-        g_assert_cmpint(has_field(kind, "tls"), ==,
-                        check_kind_has(kind, KIND_TLS_FIRST) || kind == CHECK_GRPC);
+        g_assert_cmpint(has_field(kind, "tls"), ==, check_kind_has(kind, KIND_TLS_FIRST));
         g_assert_cmpint(has_field(kind, "password"), ==,
                         check_kind_has(kind, KIND_LOGIN) || kind == CHECK_HTTP);
 }
@@ -83,7 +84,19 @@ static void test_kind(const void *data) {
         expect_connection_string(kind);
 }
 
-/* Manuals print this list. A mistyped word would silently match no kind. */
+/* A mistyped word would silently match no kind. */
+static void expect_known_words(const char *kinds) {
+        g_auto(GStrv) words = g_strsplit(kinds + (*kinds == '!'), " ", -1);
+
+        for (char **word = words; *word; word++) {
+                g_autofree char *spelled = kinds_spelled_out(*word);
+
+                g_assert_cmpstr(spelled, !=, "");
+                g_assert_true(**word == '@' || check_kind_from_string(*word) >= 0);
+        }
+}
+
+/* Manuals print this list. */
 static void test_fields_name_kinds(void) {
         for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
                         field++) {
@@ -92,6 +105,7 @@ static void test_fields_name_kinds(void) {
 
                 if (!field->kinds)
                         continue;
+                expect_known_words(field->kinds);
                 spelled = kinds_spelled_out(field->kinds + (*field->kinds == '!'));
                 names = g_strsplit(spelled, " ", -1);
                 for (char **name = names; *name; name++)
@@ -100,6 +114,40 @@ static void test_fields_name_kinds(void) {
                         g_assert_cmpint(has_field(kind, field->name), ==,
                                         strv_has(names, check_kinds[kind].name) != (*field->kinds == '!'));
         }
+}
+
+/* The fields that the kind has, apart from those that a kind without traits has. */
+static char *list_fields(const char *kind, KindTraits traits) {
+        GString *names = g_string_new(nullptr);
+
+        for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
+                        field++)
+                if (field->kinds && *field->kinds != '!' && kinds_include(field->kinds, kind, traits))
+                        g_string_append_printf(names, "%s%s", names->len > 0 ? " " : "", field->name);
+        return g_string_free(names, /* free_segment= */ FALSE);
+}
+
+static void expect_fields(const char *kind, KindTraits traits, const char *expected) {
+        g_autofree char *names = list_fields(kind, traits);
+
+        g_assert_cmpstr(names, ==, expected);
+}
+
+/* No field names this kind. */
+static void test_traits_give_the_fields(void) {
+        expect_fields("new", 0, "");
+        expect_fields("new", KIND_DIALS, "resolvers slower_than ip");
+        expect_fields("new", KIND_DIALS | KIND_CERTIFICATE | KIND_TLS_FIRST,
+                        "resolvers slower_than ip tls ca insecure ignore_expiry client_cert client_key");
+        expect_fields("new", KIND_SERVER_NAME, "server_name");
+        expect_fields("new", KIND_HEADERS, "headers bearer secret_headers proxy");
+        expect_fields("new", KIND_EACH_ADDRESS, "all_addresses");
+        expect_fields("new", KIND_INVERTIBLE, "invert");
+        expect_fields("new", KIND_LOGIN, "user password");
+}
+
+static void test_grpc_is_named_only_by_its_own_field(void) {
+        expect_fields("grpc", /* traits= */ 0, "grpc_service");
 }
 
 int main(int argc, char **argv) {
@@ -111,5 +159,8 @@ int main(int argc, char **argv) {
                 g_test_add_data_func(path, GINT_TO_POINTER(kind), test_kind);
         }
         g_test_add_func("/model/kinds/fields-name-kinds", test_fields_name_kinds);
+        g_test_add_func("/model/kinds/traits-give-the-fields", test_traits_give_the_fields);
+        g_test_add_func("/model/kinds/grpc-is-named-only-by-its-own-field",
+                        test_grpc_is_named_only_by_its_own_field);
         return g_test_run();
 }
