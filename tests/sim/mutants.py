@@ -1121,6 +1121,8 @@ MUTANTS = {
         "verdict/earned.c", "|| votes->has_new_server", ""),
     "a public name that vanishes needs every node": (
         "verdict/earned.c", "state == CHECK_UNKNOWN || votes->has_new_server", "true"),
+    "a check that is down still needs every node": (
+        "verdict/earned.c", "state == CHECK_DOWN ||", ""),
     "earned votes outlast the server": (
         "cluster/plan-check.c", "delta_delete(plan->delta, RECORD_REACH, id);", "(void) 0;"),
     "a node without a vote never tries": (
@@ -1176,6 +1178,14 @@ OF_SHARED_INCIDENTS = {
         "delivery/lane.c", "if (key)", "if (false)"),
     "a backlog drops the events of a shared incident": (
         "delivery/backlog.c", "list[i].item->shared ||", ""),
+    "failing alerts share an incident": (
+        "alerts/shared-openings.c", "due->event == NOTICE_ALERT_FAILING ||", ""),
+    "a full group waits for a shared incident": (
+        "alerts/shared-openings.c", "group->n >= NOTICE_ITEMS_MAX ||", ""),
+    "an ended acknowledgement is sent for a shared incident": (
+        "alerts/shared.c", "|| incident->ack_until == 0", ""),
+    "a move awaits a disabled alert": (
+        "alerts/shared.c", "if (alert && !alert->disabled)", "if (alert)"),
     "a refused shared DOWN needs no end": (
         "alerts/rules.c", "&& !q->sent->shared", ""),
     "a check that a disabled alert forgets keeps its key": (

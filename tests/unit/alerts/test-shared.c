@@ -7,6 +7,7 @@
 
 #include "../core/cluster.h"
 #include "alerts/items.h"
+#include "alerts/shared-openings.h"
 #include "alerts/shared-requests.h"
 #include "alerts/shared.h"
 #include "base/limits.h"
@@ -372,6 +373,60 @@ static void test_cannot_probe(void) {
         repair_and_end();
 }
 
+/* Each failing alert needs its own repair, and a shared incident can name only checks. */
+static void test_failing_alerts_share_nothing(void) {
+        unsigned n_failing = 0;
+
+        begin(1, 1);
+        for (unsigned i = 0; i < FEW; i++)
+                change(CHANGE_ADD, "alert", nullptr,
+                                "{'name':'team%u','type':'pagerduty','default':true,'key':'%032d'}", i, 2);
+        pager.rejects = "00000000000000000000000000000002";
+        pager.rejection = ATTEMPT_RETRY;
+        set_all(true);
+        cluster_play(15 * MINUTE);
+        FOREACH (const Ring, ring, pager.rings) {
+                g_assert_false(g_str_has_prefix(ring->key, "shared-"));
+                n_failing += g_str_has_prefix(ring->title, "ALERT FAILING");
+        }
+        g_assert_cmpuint(n_failing, ==, FEW);
+        pager.rejects = nullptr;
+        cluster_play(30 * MINUTE);
+        repair_and_end();
+}
+
+/* How many wait if this number of first DOWNs is due now. They are copies of one, to keep the cluster
+ * small. */
+static unsigned count_paused(unsigned n_due) {
+        const Value *value = cluster_value();
+        const Incident *incident = value_incident(value, name_of(0));
+        const Due down = { NOTICE_DOWN, value_find(value, RECORD_INCIDENT, incident->id),
+                value_object(value, RECORD_CHECK, name_of(0)) };
+        _cleanup_(holds_freep) Holds *holds = holds_new(
+                        value, &rule_timing_default, /* master= */ nullptr, cluster_now().realtime);
+        g_autoptr(GArray) due = g_array_new(FALSE, FALSE, sizeof(Due));
+        g_autoptr(GArray) paused = g_array_new(FALSE, FALSE, sizeof(Due));
+        SharedOpenings *openings = shared_openings_new();
+
+        for (unsigned i = 0; i < n_due; i++)
+                g_array_append_val(due, down);
+        shared_openings_decide(openings, holds, value_alert(value, "pager"), /* is_incomplete= */ false, due,
+                        paused);
+        (void) shared_openings_free(openings);
+        return paused->len;
+}
+
+/* A further check would not fit into the message, so a wait would only delay these. */
+static void test_a_full_group_does_not_wait(void) {
+        begin(1, 3);
+        set_all(true);
+        while (n_rings("pager") < 3)
+                cluster_play(SEC);
+        g_assert_cmpuint(count_paused(NOTICE_ITEMS_MAX - 1), ==, NOTICE_ITEMS_MAX - 1);
+        g_assert_cmpuint(count_paused(NOTICE_ITEMS_MAX), ==, 0);
+        repair_and_end();
+}
+
 static size_t estimated_size(void) {
         _cleanup_(document_freep) Document *document = value_document(cluster_value());
 
@@ -673,6 +728,27 @@ static void test_acknowledgements(void) {
         assert_acknowledged_with_the_last(/* last_recovers= */ true);
 }
 
+/* Once the check is up, no check is unacknowledged, but its acknowledgement has long ended. */
+static void test_an_ended_acknowledgement_is_not_sent(void) {
+        const Ring *shared;
+        unsigned last;
+
+        begin(1, 8);
+        (void) play_fault();
+        last = hidden_site(0);
+        shared = open_for(last);
+        acknowledge(name_of(last));
+        cluster_play(31 * MINUTE);
+        set_all(false);
+        is_failing[last] = true;
+        cluster_play(2 * MINUTE);
+        is_failing[last] = false;
+        cluster_play(2 * MINUTE);
+        g_assert_false(shared->is_open);
+        g_assert_false(shared->is_acknowledged);
+        repair_and_end();
+}
+
 static void test_one_reminder_for_each_incident(void) {
         begin(1, 20);
         change(CHANGE_EDIT, "alert", "pager", "{'remind':['10m']}");
@@ -779,6 +855,25 @@ static void test_a_recovery_while_the_alert_is_disabled(void) {
         is_failing[hidden_site(0)] = false;
         cluster_play(4 * MINUTE);
         change(CHANGE_EDIT, "alert", "pager", "{'disabled':false}");
+        repair_and_end();
+}
+
+/* A disabled alert never sends MOVED, so the outage would stay in the cluster state. */
+static void test_a_move_does_not_await_a_disabled_alert(void) {
+        unsigned last;
+
+        begin(1, 12);
+        (void) play_fault();
+        last = repair_all_but_one();
+        pager.rejects = "\"trigger\"";
+        pager.rejection = ATTEMPT_REFUSED;
+        play_without_losing(last, 8 * MINUTE);
+        change(CHANGE_EDIT, "alert", "pager", "{'disabled':true}");
+        set_all(false);
+        cluster_play(30 * MINUTE);
+        g_assert_null(value_incident(cluster_value(), name_of(last)));
+
+        open_for(last)->is_open = false; /* by hand */
         repair_and_end();
 }
 
@@ -980,6 +1075,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/shared/jobs-do-not-extend-the-wait", test_jobs_do_not_extend_the_wait);
         g_test_add_func("/alerts/shared/a-job-survives-the-wait", test_a_job_survives_the_wait);
         g_test_add_func("/alerts/shared/cannot-probe", test_cannot_probe);
+        g_test_add_func("/alerts/shared/failing-alerts-share-nothing", test_failing_alerts_share_nothing);
+        g_test_add_func("/alerts/shared/a-full-group-does-not-wait", test_a_full_group_does_not_wait);
         g_test_add_func("/alerts/shared/keys-and-labels-are-estimated", test_keys_and_labels_are_estimated);
         g_test_add_func("/alerts/shared/cannot-probe-moves", test_cannot_probe_moves);
         g_test_add_func("/alerts/shared/long-names-need-several-incidents",
@@ -999,6 +1096,8 @@ int main(int argc, char **argv) {
                         test_a_later_failure_and_a_relapse_ring);
         g_test_add_func("/alerts/shared/holds", test_holds);
         g_test_add_func("/alerts/shared/acknowledgements", test_acknowledgements);
+        g_test_add_func("/alerts/shared/an-ended-acknowledgement-is-not-sent",
+                        test_an_ended_acknowledgement_is_not_sent);
         g_test_add_func("/alerts/shared/one-reminder-for-each-incident",
                         test_one_reminder_for_each_incident);
         g_test_add_func("/alerts/shared/a-held-move-keeps-the-reminders",
@@ -1011,6 +1110,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/shared/removing-a-check-that-moves", test_removing_a_check_that_moves);
         g_test_add_func("/alerts/shared/a-recovery-while-the-alert-is-disabled",
                         test_a_recovery_while_the_alert_is_disabled);
+        g_test_add_func("/alerts/shared/a-move-does-not-await-a-disabled-alert",
+                        test_a_move_does_not_await_a_disabled_alert);
         g_test_add_func("/alerts/shared/a-reminder-opens-what-was-refused",
                         test_a_reminder_opens_what_was_refused);
         g_test_add_func("/alerts/shared/the-end-follows-a-late-down", test_the_end_follows_a_late_down);

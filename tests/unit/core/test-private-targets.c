@@ -418,6 +418,16 @@ static void test_mistyped_target(void) {
 }
 
 /* The name was never private, so a new master needs no proof from every node. */
+/* No node has reached the target. Once it is down, a majority keeps that verdict current. */
+static void test_down_needs_all_only_once(void) {
+        begin(3, 0);
+        add_check("nas", NAS);
+        assert_mails(2 * MINUTE, "DOWN nas");
+        sights[2].result = OBSERVATION_ABSTAINED;
+        assert_mails(30 * MINUTE, "");
+        cluster_end();
+}
+
 static void test_public_name_vanishes(void) {
         begin(3, 0);
         sights[0] = sights[1] = sights[2] = (Sight){ .address = INTERNET };
@@ -606,6 +616,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/private-targets/dead-home-node", test_dead_home_node);
         g_test_add_func("/private-targets/new-home-node", test_new_home_node);
         g_test_add_func("/private-targets/mistyped-target", test_mistyped_target);
+        g_test_add_func("/private-targets/down-needs-all-only-once", test_down_needs_all_only_once);
         g_test_add_func("/private-targets/public-name-vanishes", test_public_name_vanishes);
         g_test_add_func("/private-targets/split-name", test_split_name);
         g_test_add_func("/private-targets/one-lan", test_one_lan);

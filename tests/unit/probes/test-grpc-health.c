@@ -77,11 +77,32 @@ static void test_limit(void) {
                         "the gRPC answer is larger than quptime reads");
 }
 
+/* Without a limit, a server could send trailers until the timeout of each probe. */
+static void test_limit_of_trailers(void) {
+        static const char status[] = "grpc-status: 0\r\n";
+        g_autofree char *filler = g_strnfill(ANSWER_HEAD_MAX_BYTES - strlen(status), 'x');
+        _cleanup_(grpc_answer_done) GrpcAnswer answer = {};
+        _cleanup_(reason_freep) Reason *reason = nullptr;
+
+        g_assert_true(grpc_answer_line(&answer, BYTES("HTTP/2 200\r\n")));
+        g_assert_true(grpc_answer_line(&answer, BYTES("content-type: application/grpc\r\n")));
+        g_assert_true(grpc_answer_line(&answer, BYTES("\r\n")));
+        g_assert_true(grpc_answer_body(&answer, SERVING));
+        g_assert_true(grpc_answer_line(&answer, BYTES(status)));
+        g_assert_true(grpc_answer_line(&answer, filler, strlen(filler)));
+        g_assert_cmpint(grpc_answer_judge(&answer, /* may_quote= */ true, &reason), ==, OBSERVATION_OK);
+
+        g_assert_false(grpc_answer_line(&answer, BYTES("x")));
+        g_assert_cmpint(grpc_answer_judge(&answer, /* may_quote= */ true, &reason), ==,
+                        OBSERVATION_ABSTAINED);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/probes/grpc-health/request", test_request);
         g_test_add_func("/probes/grpc-health/messages", test_messages);
         g_test_add_func("/probes/grpc-health/statuses", test_statuses);
         g_test_add_func("/probes/grpc-health/limit", test_limit);
+        g_test_add_func("/probes/grpc-health/limit-of-trailers", test_limit_of_trailers);
         return g_test_run();
 }
