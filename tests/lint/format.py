@@ -3,8 +3,8 @@
 """C files look as .clang-format says.
 
     format.py ROOT            what does not depend on a version: no tabs, no spaces at a line's end, 109 columns
-    format.py ROOT --exact    clang-format 14 would change nothing; skipped (77) where only another version is,
-                              because each version lays some lines out differently
+    format.py ROOT --exact    clang-format 22 would change nothing outside old-files.txt; skipped (77) without that
+                              version, because each version lays some lines out differently
 """
 
 import os
@@ -13,8 +13,9 @@ import shutil
 import subprocess
 import sys
 
-from rooms import report, walk
+from rooms import read_old_files, report, walk
 
+CLANG_FORMAT = "clang-format-22"
 COLUMNS = 109
 SKIP = 77
 
@@ -33,19 +34,9 @@ def plain_complaints(root, path):
             yield f"{path}:{number}: {len(line)} columns, over {COLUMNS}"
 
 
-def find_clang_format():
-    for name in ("clang-format-14", "clang-format"):
-        program = shutil.which(name)
-        if program:
-            version = subprocess.run([program, "--version"], stdout=subprocess.PIPE, text=True, check=True).stdout
-            if re.search(r"version 14\.", version):
-                return program
-    return None
-
-
-def exact_complaints(program, root, files):
+def exact_complaints(root, files):
     run = subprocess.run(
-        [program, "--dry-run", "--ferror-limit=0", "--style=file", *files],
+        [CLANG_FORMAT, "--dry-run", "--ferror-limit=0", "--style=file", *files],
         cwd=root,
         stderr=subprocess.PIPE,
         text=True,
@@ -65,11 +56,12 @@ def main():
         complaints = [c for path in files for c in plain_complaints(root, path)]
         return report(complaints, f"plain form of {len(files)} files", len(files))
 
-    program = find_clang_format()
-    if not program:
-        print("needs the package clang-format-14, which defines the layout")
+    if not shutil.which(CLANG_FORMAT):
+        print(f"needs the package {CLANG_FORMAT}, which defines the layout")
         return SKIP
-    return report(list(exact_complaints(program, root, files)), f"layout of {len(files)} files", len(files))
+    old = read_old_files(root)
+    files = [path for path in files if path not in old]
+    return report(list(exact_complaints(root, files)), f"layout of {len(files)} files", len(files))
 
 
 if __name__ == "__main__":

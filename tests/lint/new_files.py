@@ -29,10 +29,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import tidy
-from rooms import include_folders, report, walk
+from rooms import OLD_FILES, include_folders, read_old_files, report, walk
 
 PROJECT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-OLD_FILES = "tests/lint/old-files.txt"
 MOST = re.compile(r"^# At most (\d+) entries", re.MULTILINE)
 SKIP = 77
 SUFFIXES = {".c": "C", ".h": "C", ".py": "Python", ".sh": "shell", ".bash": "shell",
@@ -59,13 +58,6 @@ def language_of(root, path):
     if re.match(rb"#!.*\b(ba|da)?sh\b", first_line):
         return "shell"
     return None
-
-
-def read_old_files(root):
-    """Maps each entry to the number of its line."""
-    with open(os.path.join(root, OLD_FILES), encoding="utf-8") as f:
-        lines = f.read().splitlines()
-    return {line: number for number, line in enumerate(lines, 1) if line and not line.startswith("#")}
 
 
 def check_list(root):

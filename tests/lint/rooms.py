@@ -6,6 +6,7 @@ import re
 
 GROUPS = ["rules", "io", "daemon", "clients"]
 FORMER = "former"  # the readers of former formats; the room that decodes a format calls its reader
+OLD_FILES = "tests/lint/old-files.txt"
 
 
 def read_rooms(meson_build):
@@ -47,9 +48,9 @@ def find_included(source, name):
 
 
 def holds_sources(root, path, hidden):
-    """False for build folders, the bad examples, and what Git and Python keep in a checkout."""
+    """False for build folders, the bad examples, and what Git, Python and npm keep in a checkout."""
     name = os.path.basename(path)
-    if path.startswith("build") or path == "tests/lint/bad" or name in (".git", "__pycache__"):
+    if path.startswith("build") or path == "tests/lint/bad" or name in (".git", "__pycache__", "node_modules"):
         return False
     if any(os.path.exists(os.path.join(root, path, mark)) for mark in ("meson-private", "pyvenv.cfg")):
         return False
@@ -70,6 +71,13 @@ def walk(root, suffixes, hidden=False):
             if not suffixes or name.endswith(tuple(suffixes))
         ]
     return sorted(found)
+
+
+def read_old_files(root):
+    """Maps each entry to the number of its line."""
+    with open(os.path.join(root, OLD_FILES), encoding="utf-8") as f:
+        lines = f.read().splitlines()
+    return {line: number for number, line in enumerate(lines, 1) if line and not line.startswith("#")}
 
 
 def report(complaints, what, n_read):

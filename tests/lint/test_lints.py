@@ -219,7 +219,9 @@ TESTS = {
     "tabs, spaces at the end, long lines": in_tree(
         "format.py", "format", "ugly.c:3: a tab", "ugly.c:4: white space", "ugly.c:5: 1"
     ),
-    "a layout of its own": in_tree("format.py", "format", "laid out otherwise", args=["--exact"]),
+    "a layout of its own": in_tree(
+        "format.py", "format", "ugly.c:", "laid out otherwise", "1 files: 1 complaints", args=["--exact"]
+    ),
     "an old file that has moved, in a list that has grown": in_tree(
         "new_files.py", "new-files", "old-files.txt:6: src/moved.c does not exist", "5 entries are more than",
         ": 2 complaints", args=["list"]
