@@ -3,15 +3,9 @@
 style = configuration_data()
 style.set_quoted('STYLE', ' '.join(import('fs').read('style.css').split('*/')[1].split()))
 
-# The programs contain the languages, because pure code reads no files. The installed ones are examples for --words.
+# The installed languages are examples for --words.
 language_files = files('languages/de.txt', 'languages/en.txt', 'languages/es.txt', 'languages/fr.txt')
 install_data(language_files, install_dir: get_option('datadir') / 'quptime' / 'languages')
-languages = custom_target(
-        output: 'languages.c',
-        input: language_files,
-        command: [find_program('/usr/bin/python3'), files('languages/embed.py'), '@INPUT@'],
-        capture: true,
-)
 
 script = custom_target(
         output: 'script.c',
@@ -30,6 +24,7 @@ room_sources = files(
         'html-services.c',
         'html.c',
         'incidents.c',
+        'languages.c',
         'links.c',
         'notes.c',
         'page.c',
@@ -44,4 +39,4 @@ room_sources = files(
         'view-words.c',
         'view.c',
         'writer.c',
-) + [configure_file(input: 'style.c.in', output: 'style.c', configuration: style), languages, script]
+) + [configure_file(input: 'style.c.in', output: 'style.c', configuration: style), script]
