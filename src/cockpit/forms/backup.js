@@ -15,7 +15,7 @@ const datedName = () => `quptime-${new Date().toISOString().replace(/[-:]|\.\d+/
 
 /** @param {object} values @param {import("./form.js").Form} form */
 async function download(values, form) {
-    /** @type {Uint8Array[]} */
+    /** @type {Uint8Array<ArrayBuffer>[]} */
     const parts = [];
     const process = spawn([...QUCTL, "backup", "-"], { asRoot: true, binary: true });
     process.stream(part => { parts.push(part); });

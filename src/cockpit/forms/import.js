@@ -103,7 +103,8 @@ async function readPlans(values, form) {
         const { message, status } = /** @type {Error & {status?: number}} */ (error);
         const why = status === TIMED_OUT ? `reading the file was stopped after ${PLAN_MINUTES} minutes` : message;
         if (form.dialog.open)
-            throw new Error(`Nothing was imported: ${why || `the importer has ended with status ${status}`}`);
+            throw new Error(`Nothing was imported: ${why || `the importer has ended with status ${status}`}`,
+                { cause: error });
         return null;
     } finally {
         uploaded.discard();
