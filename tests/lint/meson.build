@@ -27,6 +27,14 @@ test(
         suite: quick_lint,
         timeout: 300,
 )
+# Not "plain", so that it runs with both compilers.
+test(
+        'lint-field-types',
+        python,
+        args: [files('field_types.py'), lint_root] + cc.cmd_array(),
+        suite: ['lint', 'basic'],
+        timeout: 300,
+)
 test('lint-joined-script', files('joined_script.sh')[0], args: lint_root, suite: quick_lint, timeout: 300)
 test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: quick_lint, timeout: 300)
 foreach linter : ['clang-tidy', 'flake8', 'mypy', 'shellcheck', 'eslint', 'tsc']

@@ -105,11 +105,40 @@ struct ObjectType {
         size_t n_fields;
 };
 
+/* The codec reads and writes a member as its FieldType says, so another C type would corrupt the object.
+ * This selects by the address, because an array would otherwise pass for a pointer. */
+#define FIELD_FITS(member, type)                                                                            \
+        _Generic(&(member),                                                                                 \
+                        char **: (type) == FIELD_STRING || (type) == FIELD_JSON,                            \
+                        const char **: false,                                                               \
+                        bool *: (type) == FIELD_BOOL,                                                       \
+                        uint64_t *: (type) == FIELD_UINT || (type) == FIELD_DURATION ||                     \
+                                        (type) == FIELD_USEC || (type) == FIELD_TIME,                       \
+                        int64_t *: (type) == FIELD_INT,                                                     \
+                        int *: (type) == FIELD_ENUM,                                                        \
+                        unsigned *: (type) == FIELD_ENUM,                                                   \
+                        char ***: (type) == FIELD_STRV,                                                     \
+                        GPtrArray **: (type) == FIELD_LIST,                                                 \
+                        default: (type) == FIELD_OBJECT && FIELD_IS_POINTER(member))
+#define FIELD_IS_POINTER(member)                                                                            \
+        (__builtin_classify_type(member) == __builtin_classify_type((void *) 0) &&                          \
+                        __builtin_types_compatible_p(typeof(member), typeof((void) 0, (member))))
+/* offsetof(), if the member fits. The struct lets an expression contain an assertion. */
+#define FIELD_OFFSET(struct_type, member, type)                                                             \
+        (offsetof(struct_type, member) + 0 * sizeof(struct {                                                \
+                static_assert(FIELD_FITS(((struct_type *) nullptr)->member, type),                          \
+                                #struct_type "." #member " does not have the C type of " #type);            \
+                char unused;                                                                                \
+        }))
+
 #define FIELD(struct_type, member, field_type, ...)                                                         \
-        { .name = #member, .type = (field_type), .offset = offsetof(struct_type, member), __VA_ARGS__ }
+        FIELD_AS(#member, struct_type, member, field_type, __VA_ARGS__)
 /* for a field whose external name differs from the member's */
 #define FIELD_AS(outside, struct_type, member, field_type, ...)                                             \
-        { .name = (outside), .type = (field_type), .offset = offsetof(struct_type, member), __VA_ARGS__ }
+        { .name = (outside),                                                                                \
+                .type = (field_type),                                                                       \
+                .offset = FIELD_OFFSET(struct_type, member, field_type),                                    \
+                __VA_ARGS__ }
 #define OBJECT_TYPE(struct_type, outside, table)                                                            \
         {                                                                                                   \
                 .name = (outside), .size = sizeof(struct_type), .fields = (table),                          \
