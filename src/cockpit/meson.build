@@ -4,7 +4,7 @@ install_subdir(
         meson.current_source_dir(),
         install_dir: get_option('datadir') / 'cockpit' / 'quptime',
         strip_directory: true,
-        exclude_files: ['.eslintrc.json', 'README.md', 'daemon.d.ts', 'meson.build', 'tsconfig.json', 'types.d.ts'],
+        exclude_files: ['README.md', 'daemon.d.ts', 'meson.build', 'tsconfig.json', 'types.d.ts'],
 )
 
 # load.js notices an upgrade by this checksum of the page.

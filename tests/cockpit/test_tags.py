@@ -18,7 +18,7 @@ def list_of(word):
 
 def main():
     if not shutil.which("node"):
-        print("needs Node.js; run tools/setup --linters")
+        print("needs Node.js 26")
         return SKIP
 
     lines = (ROOT / "tests/data/tags.txt").read_text(encoding="utf-8").splitlines()

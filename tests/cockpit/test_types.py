@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The type check rejects misspelled data. This puts mistakes into a copy of the page, and runs tsc on it once."""
 
-import os
 import re
 import shutil
 import subprocess
@@ -10,8 +9,10 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lint"))
+import page_linters  # noqa: E402
+
 PAGE = Path(__file__).resolve().parents[2] / "src" / "cockpit"
-TSC = "/usr/bin/tsc"
 SKIP = 77
 
 # A file, a text in it, the mistake that replaces the text, and a word of the complaint about it.
@@ -36,15 +37,14 @@ def make_mistake(path: Path, text: str, mistake: str) -> int:
 
 
 def main() -> int:
-    if not os.path.exists(TSC):
-        print("needs tsc; run tools/setup --linters")
+    if missing := page_linters.what_is_missing():
+        print(missing)
         return SKIP
 
     with tempfile.TemporaryDirectory() as folder:
         page = shutil.copytree(PAGE, Path(folder, "cockpit"))
         lines = [make_mistake(page / name, text, mistake) for name, text, mistake, _ in MISTAKES]
-        done = subprocess.run([TSC, "--project", "."], cwd=page, env={**os.environ, "NODE_PATH": "/usr/share/nodejs"},
-                              stdout=subprocess.PIPE, text=True)
+        done = subprocess.run([*page_linters.TSC, "--project", "."], cwd=page, stdout=subprocess.PIPE, text=True)
 
     print(done.stdout)
     for (name, _, mistake, word), line in zip(MISTAKES, lines):

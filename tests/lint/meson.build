@@ -48,6 +48,7 @@ foreach linter : ['clang-tidy', 'flake8', 'mypy', 'shellcheck', 'eslint', 'tsc']
         )
 endforeach
 
+test('install-page-linters', python, args: files('test_install_page_linters.py'), suite: ['lint', 'plain'], timeout: 300)
 test(
         'lint-lints',
         python,

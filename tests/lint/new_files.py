@@ -7,7 +7,7 @@
     new_files.py ROOT flake8             Python, by .flake8
     new_files.py ROOT mypy               Python outside tests/, by .mypy.ini
     new_files.py ROOT shellcheck         shell
-    new_files.py ROOT eslint             JavaScript, by src/cockpit/.eslintrc.json
+    new_files.py ROOT eslint             JavaScript, by page/eslint.config.js
     new_files.py ROOT tsc                JavaScript outside tests/, by src/cockpit/tsconfig.json
 
 Each linter except clang-tidy also takes paths from ROOT, and then reads only these files or folders. tsc still reads
@@ -28,6 +28,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import page_linters
 import tidy
 from rooms import OLD_FILES, include_folders, read_old_files, report, walk
 
@@ -39,9 +40,6 @@ SUFFIXES = {".c": "C", ".h": "C", ".py": "Python", ".sh": "shell", ".bash": "she
 LANGUAGES = {"clang-tidy": "C", "flake8": "Python", "mypy": "Python", "shellcheck": "shell",
              "eslint": "JavaScript", "tsc": "JavaScript"}
 COCKPIT = f"{PROJECT}/src/cockpit"
-# The settings are for Debian's versions, and only Debian's own Node.js finds their modules by itself.
-DEBIANS_NODE = ["env", "NODE_PATH=/usr/share/nodejs"]
-PROGRAMS = {"eslint": "/usr/bin/eslint", "tsc": "/usr/bin/tsc"}
 
 
 def language_of(root, path):
@@ -105,8 +103,7 @@ def commands(root, linter, files):
     if linter == "flake8":
         return [[linter, f"--config={PROJECT}/.flake8", *files]] if files else []
     if linter == "eslint":
-        return [[*DEBIANS_NODE, PROGRAMS[linter], "--no-eslintrc", f"--config={COCKPIT}/.eslintrc.json", "--no-ignore",
-                 "--format=unix", *files]] if files else []
+        return [[*page_linters.ESLINT, *files]] if files else []
     return [[linter, "--norc", "--external-sources", "--format=gcc", *files]] if files else []
 
 
@@ -138,7 +135,7 @@ def run_clang_tidy(root, files, build):
     def check(group):
         # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
         # Compiler warnings are the matter of the build. The options that a header borrows may lack src/.
-        complaint = complaint_of(root, ["clang-tidy", f"--config-file={PROJECT}/.clang-tidy", "-p", folder, "--quiet",
+        complaint = complaint_of(root, [tidy.PROGRAM, f"--config-file={PROJECT}/.clang-tidy", "-p", folder, "--quiet",
                                         "--extra-arg=-w", *includes, *group])
         if not complaint:
             for path in group:
@@ -156,13 +153,20 @@ def run_tsc(root, files):
     paths = [os.path.abspath(os.path.join(root, path)) for path in files + walk(root, [".d.ts"])]
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "tsconfig.json").write_text(json.dumps({"extends": f"{COCKPIT}/tsconfig.json", "files": paths}))
-        complaint = complaint_of(root, [*DEBIANS_NODE, PROGRAMS["tsc"], "--project", folder])
+        complaint = complaint_of(root, [*page_linters.TSC, "--project", folder])
     return report([complaint] if complaint else [], f"tsc on {len(files)} new files", len(files))
 
 
+def what_is_missing(linter):
+    if LANGUAGES[linter] == "JavaScript":
+        return page_linters.what_is_missing()
+    program = tidy.PROGRAM if linter == "clang-tidy" else linter
+    return "" if shutil.which(program) else f"needs {program}; run tools/setup --linters"
+
+
 def run_linter(root, linter, build=None, chosen=()):
-    if not shutil.which(PROGRAMS.get(linter, linter)):
-        print(f"needs {linter}; run tools/setup --linters")
+    if missing := what_is_missing(linter):
+        print(missing)
         return SKIP
     files = new_files(root, linter)
     if linter == "clang-tidy":

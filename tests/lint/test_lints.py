@@ -246,6 +246,7 @@ TESTS = {
         "shellcheck", "tools/new-shell:2", "tests/new.sh:2", ".hidden/builder/new:2", "SC2086", spared=["old.sh"]
     ),
     "faults in new JavaScript": in_new_files("eslint", ".hidden/new.js:1", "no-undef", spared=[]),
+    "syntax after ES2022": in_new_files("eslint", "src/later.js:1", "Parsing error", spared=[]),
     "missing types in new JavaScript": in_new_files("tsc", ".hidden/new.js(1", "implicitly has an 'any'", spared=[]),
     "a large circle": ring(12, "12 files are in one circle", "file11.o"),
     "a clock": compiled(os.path.join(PURITY, "clock.c"), "clock_gettime(), which reads a clock"),

@@ -14,7 +14,8 @@ import re
 import subprocess
 from pathlib import Path
 
-INCLUDE = re.compile(rb'^\s*#\s*include\s*["<]([^">]+)', re.MULTILINE)
+PROGRAM = "clang-tidy-22"
+INCLUDE = re.compile(rb'^\s*#\s*(?:include|embed)\s*["<]([^">]+)', re.MULTILINE)
 PRECOMPILED = re.compile(r" -include(-pch)? \S*libraries\.h\S*")
 
 
@@ -65,7 +66,7 @@ class Passes:
     def __init__(self, root, build, database, settings):
         self.root, self.build, self.database = os.path.realpath(root), build, database
         self.folder = Path(os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache"), "quptime/clang-tidy")
-        version = subprocess.check_output(["clang-tidy", "--version"], text=True)
+        version = subprocess.check_output([PROGRAM, "--version"], text=True)
         self.common = digest(re.findall(r"version \S+", version), list(map(content, settings)), system_headers())
         # A header has no entry, and clang-tidy borrows that of any file nearby. NAME.p is the folder of one program.
         words = {word for entry in database.values() for word in entry["command"].split()}
