@@ -87,7 +87,8 @@ def in_new_files(linter, *words, spared, chosen=()):
         tree = os.path.join(BAD, "new-files")
         with tempfile.TemporaryDirectory() as build:
             with open(os.path.join(build, "compile_commands.json"), "w", encoding="utf-8") as f:
-                json.dump([{"directory": tree, "file": "src/new.c", "command": "cc -c src/new.c"}], f)
+                command = "cc -std=gnu2x -fzero-init-padding-bits=all -c src/new.c"
+                json.dump([{"directory": tree, "file": "src/new.c", "command": command}], f)
             result = run_lint("new_files.py", tree, linter, *([build] if linter == "clang-tidy" else chosen))
         named = [path for path in spared if path in result[1]]
         return f"names {named}: {result[1]}" if named else must_refuse(result, *words)
@@ -228,7 +229,7 @@ TESTS = {
     ),
     "faults in new C": in_new_files(
         "clang-tidy", "src/new.c:6", "core.NullDereference", "src/new.h:1", "bugprone-macro-parentheses",
-        "tests/test-new.c:2", spared=["old.c", "old.h"]
+        "tests/test-new.c:2", "src/variadic.c:7", "'ap' is leaked", spared=["old.c", "old.h", "unknown argument"]
     ),
     "a fault after a pass of clang-tidy": tidy_after_changes,
     "faults in new Python": in_new_files(
