@@ -162,7 +162,8 @@ static void add_option(Repeat *repeat, const char *name, const char *value) {
 }
 
 static void add_values(Repeat *repeat, const Flag *flag, const char *text, char *const *list) {
-        g_auto(GStrv) lines = g_strsplit(text ?: "", "\n", -1);
+        const char *whole = text ?: "";
+        g_auto(GStrv) lines = g_strsplit(whole, "\n", -1);
         g_autofree char *joined = list ? g_strjoinv(",", (char **) list) : NULL;
 
         if (flag->type == FLAG_BOOL)
@@ -171,7 +172,7 @@ static void add_values(Repeat *repeat, const Flag *flag, const char *text, char 
                                 : flag->value                              ? "=true"
                                                                            : "");
         else if (!(flag->bits & FLAG_REPEATED))
-                add_option(repeat, flag->name, joined ?: text);
+                add_option(repeat, flag->name, joined ?: whole);
         else
                 for (char *const *value = list ?: lines; *value; value++)
                         add_option(repeat, flag->name, *value);

@@ -181,6 +181,7 @@ static bool is_another_id(const char *stored, size_t size, const char *own) {
         if (strspn(stored, "-0123456789abcdefghijklmnopqrstuvwxyz") != size)
                 return false;
         for (size_t i = 0; i < n; i++)
+                /* NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): strspn() has found size bytes */
                 n_same += stored[i] == own[i];
         return 2 * n_same <= n;
 }

@@ -120,6 +120,7 @@ static Field field_of_argument(InnerRequest *inner, const Argument *argument) {
         return (Field){
                 .name = argument->name,
                 .type = is_dictionary ? FIELD_JSON : basic,
+                /* NOLINTNEXTLINE(clang-analyzer-security.PointerSub): the member is within *inner */
                 .offset = (size_t) (member - (char *) inner),
                 .max = OPEN_CALL_MAX_BYTES,
         };

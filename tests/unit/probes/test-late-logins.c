@@ -88,28 +88,28 @@ static void begin_wait(Scene *scene) {
         g_assert_true(waits(scene));
 }
 
-static bool gets(int fd, short events, int timeout_msec) {
+static bool awaits(int fd, short events, int timeout_msec) {
         return poll(&(struct pollfd){ .fd = fd, .events = events }, 1, timeout_msec) > 0;
 }
 
 static void answer(const Scene *scene) {
         g_assert_cmpint(write(scene->server_fd, "x", 1), ==, 1);
-        g_assert_true(gets(scene->node_fd, POLLIN, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->node_fd, POLLIN, PATIENCE_MSEC));
 }
 
 static void hang_up(Scene *scene) {
         scene->server_fd = close_fd(scene->server_fd);
-        g_assert_true(gets(scene->node_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->node_fd, POLLRDHUP, PATIENCE_MSEC));
 }
 
 static void test_prompt_answer_after_one(Scene *scene, const void *data) {
         g_assert_cmpint(time_out(scene), ==, LATENESS_FIRST);
         g_assert_null(start(scene, &scheduled));
-        g_assert_false(gets(scene->server_fd, POLLRDHUP, 0));
+        g_assert_false(awaits(scene->server_fd, POLLRDHUP, 0));
 
         late_logins_note_outcome(scene->logins, ID, /* is_accepted= */ false);
         late_logins_note_end(scene->logins, ID, &scheduled);
-        g_assert_true(gets(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
         g_assert_cmpint(time_out(scene), ==, LATENESS_FIRST);
         g_assert_false(waits(scene));
 }
@@ -123,7 +123,7 @@ static void test_failure_after_one(Scene *scene, const void *data) {
         g_assert_null(start(scene, &scheduled));
         g_assert_true(start(scene, &round_one) == &scheduled);
         late_logins_note_end(scene->logins, ID, &scheduled);
-        g_assert_false(gets(scene->server_fd, POLLRDHUP, 0));
+        g_assert_false(awaits(scene->server_fd, POLLRDHUP, 0));
 
         (void) expire(scene, &round_one);
         g_assert_true(waits(scene));
@@ -133,12 +133,12 @@ static void test_refusal(Scene *scene, const void *data) {
         begin_wait(scene);
         g_assert_cmpstr(late_logins_awaited(scene->logins, ID, 0)->reason->text, ==, "delayed");
         g_assert_null(late_logins_awaited(scene->logins, "other", 0));
-        g_assert_false(gets(scene->server_fd, POLLRDHUP, 0));
+        g_assert_false(awaits(scene->server_fd, POLLRDHUP, 0));
 
         answer(scene);
         hang_up(scene);
         g_assert_false(waits(scene));
-        g_assert_false(gets(scene->earlier_fd, POLLRDHUP, 0));
+        g_assert_false(awaits(scene->earlier_fd, POLLRDHUP, 0));
         scene->server_fd = TAKE_FD(scene->earlier_fd);
         g_assert_cmpint(time_out(scene), ==, LATENESS_REPEATED);
         g_assert_true(waits(scene));
@@ -161,8 +161,8 @@ static void test_bound_during_an_outage(Scene *scene, const void *data) {
         late_logins_note_outcome(scene->logins, ID, /* is_accepted= */ true);
         g_assert_cmpint(time_out(scene), ==, LATENESS_FAILURE);
         g_assert_cmpint(time_out(scene), ==, LATENESS_FAILURE);
-        g_assert_true(gets(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
-        g_assert_false(gets(scene->earlier_fd, POLLRDHUP, 0));
+        g_assert_true(awaits(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_false(awaits(scene->earlier_fd, POLLRDHUP, 0));
 
         g_assert_null(start(scene, &scheduled));
         g_assert_true(start(scene, &round_one) == &scheduled);
@@ -184,8 +184,8 @@ static void test_late_acceptance(Scene *scene, const void *data) {
         while (waits(scene) && g_get_monotonic_time() < begin_usec + (int64_t) USEC_PER_MINUTE)
                 g_usleep(50 * USEC_PER_MSEC);
         g_assert_cmpint(g_get_monotonic_time() - begin_usec, >, LATE_LOGIN_CLOSE_USEC / 2);
-        g_assert_true(gets(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
-        g_assert_true(gets(scene->earlier_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->earlier_fd, POLLRDHUP, PATIENCE_MSEC));
         g_assert_cmpint(time_out(scene), ==, LATENESS_FAILURE);
 }
 
@@ -204,7 +204,7 @@ static void test_limit_doubles(Scene *scene, const void *data) {
         g_assert_true(waits(scene));
         scene->now_usec = LATE_LOGIN_WAIT_USEC;
         g_assert_false(waits(scene));
-        g_assert_true(gets(scene->earlier_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->earlier_fd, POLLRDHUP, PATIENCE_MSEC));
 
         /* The second login now has twice the time. */
         g_assert_cmpint(time_out(scene), ==, LATENESS_REPEATED);
@@ -247,7 +247,7 @@ static void test_host_is_gone(Scene *scene, const void *data) {
         shorten(fd, TCP_USER_TIMEOUT, 1000);
         shorten(fd, TCP_KEEPINTVL, 1);
         shorten(fd, TCP_KEEPIDLE, 1);
-        g_assert_true(gets(fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(fd, POLLRDHUP, PATIENCE_MSEC));
         g_assert_false(waits(scene));
 }
 
@@ -260,10 +260,10 @@ static void test_one_extra(Scene *scene, const void *data) {
 
         late_logins_allow_extra(scene->logins, ID);
         g_assert_null(start(scene, &scheduled));
-        g_assert_true(gets(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
         g_assert_true(waits(scene));
         g_assert_cmpint(expire(scene, &scheduled), ==, LATENESS_REPEATED);
-        g_assert_false(gets(first_fd, POLLRDHUP, 0));
+        g_assert_false(awaits(first_fd, POLLRDHUP, 0));
 
         late_logins_allow_extra(scene->logins, ID);
         g_assert_true(waits(scene));
@@ -279,8 +279,8 @@ static void test_round_beside_the_second_login(Scene *scene, const void *data) {
 static void test_forget(Scene *scene, const void *data) {
         begin_wait(scene);
         late_logins_forget(scene->logins, ID);
-        g_assert_true(gets(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
-        g_assert_true(gets(scene->earlier_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->server_fd, POLLRDHUP, PATIENCE_MSEC));
+        g_assert_true(awaits(scene->earlier_fd, POLLRDHUP, PATIENCE_MSEC));
         g_assert_false(waits(scene));
 }
 
