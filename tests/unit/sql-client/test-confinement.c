@@ -119,6 +119,7 @@ int main(int argc, char **argv) {
 
         g_test_init(&argc, &argv, NULL);
         parent = getpid();
+        g_assert_no_errno(listening);
         g_assert_no_errno(socketpair(AF_UNIX, SOCK_STREAM, 0, pair));
         /* The kernel chooses a name. */
         g_assert_no_errno(bind(listening, (struct sockaddr *) &listener, sizeof listener.sun_family));
