@@ -311,6 +311,7 @@ static void ask_page(const Question *question, const GPtrArray *checks) {
         for (unsigned i = 0; i < data->services->len; i++)
                 judge_service(question, data, data->services->pdata[i],
                                 value_object(value, RECORD_CHECK, page_builder_check(builder, i)),
+                                /* NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): one for each check */
                                 seconds_up[i]);
 }
 
