@@ -22,7 +22,7 @@ jobs:
           - tools/test --here --part plain
           - tools/test --here --part booted
           - tools/test --here --part sanitized
-          # Only Debian 12 has the clang-format that defines the layout, so that test is skipped here.
+          # This system has no Node.js 26, so the linters of the page are skipped.
           - env CI=false tools/test --here --part lint
     steps:
       - uses: actions/checkout@v6

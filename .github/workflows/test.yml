@@ -25,5 +25,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6 # for the linters and tests of the page
+        with:
+          node-version: 26
       - name: Test in a minimal Debian 12
-        run: sudo env CI=true tools/test --part ${{ matrix.part }}
+        run: sudo env CI=true PATH="$PATH" tools/test --part ${{ matrix.part }}

@@ -63,7 +63,7 @@ def prepare(options: argparse.Namespace) -> dict[str, str]:
         targets += [*builds.PROGRAMS, "src/clients/http/quptime-http"]
         if options.part == "look":  # installs the build on booted hosts
             targets.append("all")
-    builds.make(builds.ROOT, builds.OWN, targets)
+    builds.make_own(targets)
     env["QUPTIME_BENCH_HELPERS"] = str(builds.OWN)
     if not options.alone:
         env["QUPTIME_RELEASE_BUILD"] = os.path.abspath(os.environ.get("QUPTIME_RELEASE_BUILD")

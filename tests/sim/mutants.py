@@ -17,7 +17,8 @@ import sys
 from pathlib import Path
 
 SEEDS_FEW = 24
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "lint"))
+sys.path += [os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", name) for name in ("bench", "lint")]
+from builds import compiler_of  # noqa: E402
 from rooms import find_included, include_folders  # noqa: E402
 
 SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
@@ -1313,8 +1314,8 @@ class Build:
 
     def __init__(self, source, work):
         self.source, self.work = source, work
-        if not (work / "build.ninja").exists():
-            subprocess.run(["meson", "setup", work, source], check=True)
+        subprocess.run([source / "tools/lib/configure", work], check=True)
+        self.compiler = compiler_of(work)
         self.built = set()
         self.objects = []
         self.flags = subprocess.check_output(
@@ -1331,7 +1332,7 @@ class Build:
         self.objects = [self.work / f"mutant-{i}.o" for i in range(len(texts))]
         for made, text in zip(self.objects, texts.values()):
             made.with_suffix(".c").write_text(text)
-            subprocess.run([*os.environ.get("CC", "cc").split(), "-w", "-std=gnu2x", "-D_GNU_SOURCE", *self.flags,
+            subprocess.run([*self.compiler, "-w", "-std=gnu2x", "-D_GNU_SOURCE", *self.flags,
                             *(f"-I{folder}" for folder in include_folders(self.source / "src")),
                             "-c", made.with_suffix(".c"), "-o", made], check=True)
 

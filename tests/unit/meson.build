@@ -106,6 +106,15 @@ test(
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
 test(
+        'compiler',
+        python,
+        args: ['-B', files('test_compiler.py')],
+        suite: ['unit', 'plain'],
+        protocol: 'tap',
+        timeout: 300,
+        env: {'QUPTIME_BUILD': meson.project_build_root()},
+)
+test(
         'test-tools',
         python,
         args: ['-B', files('test_tools.py')],
