@@ -12,7 +12,7 @@ import pathlib
 import subprocess
 from collections.abc import Iterator
 
-from packages import DEBIAN_ROOT, WORK, WORLD, output, run, wait_for
+from packages import DEBIAN_ROOT, MIRROR_SETTINGS, WORK, WORLD, output, run, wait_for
 
 VARIANT = os.environ["QUPTIME_ENGINE"]
 ENGINE = VARIANT.partition("-")[0]
@@ -42,6 +42,7 @@ def succeeds(*arguments):
 def make_base(suite):
     if not (WORK / f"{suite}.tar").exists():
         run("mmdebstrap", "--variant=minbase", "--dpkgopt=force-unsafe-io", f"--customize-hook={MOVE_SOURCES}",
+            *([f"--aptopt={MIRROR_SETTINGS}"] if MIRROR_SETTINGS else []),
             *(SLIM if BASES[suite].endswith("-slim") else []), suite, WORK / "new.tar",
             *os.environ.get("QUPTIME_MIRROR", "").split())
         (WORK / "new.tar").rename(WORK / f"{suite}.tar")

@@ -35,6 +35,10 @@ def output(*command, **more):
     return subprocess.check_output(command, text=True, stdin=subprocess.DEVNULL, **more).strip()
 
 
+# Whether this machine accepts an expired mirror. The systems of the tests download the compiler from the same one.
+MIRROR_SETTINGS = output("apt-config", "dump", "Acquire::Check-Valid-Until")
+
+
 @contextlib.contextmanager
 def checkout():
     """A copy of the last commit."""
@@ -62,6 +66,7 @@ def bare_system(suite):
     with tempfile.TemporaryDirectory(dir=WORK) as place:
         root = pathlib.Path(place) / "root"
         run("cp", "-a", output(DEBIAN_ROOT, f"node-{suite}"), root)
+        (root / "etc/apt/apt.conf.d/99host").write_text(MIRROR_SETTINGS + "\n")
         yield root
 
 

@@ -51,6 +51,12 @@ def test_the_programs_are_hardened():
             assert not re.search(r" v?(f|sn?)?printf@", text), f"{arch}: {program} is not fortified"
 
 
+def test_the_release_names_its_compiler():
+    for arch in "amd64", "arm64":
+        text = (release() / f"quptime_{NEW}_{arch}.buildinfo").read_text()
+        assert re.search(r"(?m)^Compiler: .*gcc.* \d\d\.\d+\.\d+", text), text
+
+
 def unpack_archive(arch, folder):
     run("tar", "-xf", release() / f"quptime-{NEW}-standalone-{arch}.tar.gz", "--strip-components=2", "-C", folder)
 
