@@ -259,6 +259,9 @@ def build_upgrade_and_uninstall():
         root = f"/proc/{b.testbed('leader', node.name).stdout.strip()}/root"
         sources = [path for path in ROOT.iterdir() if not path.name.startswith(("build", ".git"))]
         subprocess.run(["cp", "-r", *sources, f"{root}/srv"], check=True)
+        if (bed.BUILD / "gcc-16").exists():  # the node cannot download it
+            node.sh("mkdir /srv/build-release")
+            subprocess.run(["cp", "-a", bed.BUILD / "gcc-16", f"{root}/srv/build-release"], check=True)
         node.run("env", "-C", "/srv", "sh", "-ec", install, timeout=1800)
         node.systemctl("enable", "--now", "quptime")
         node.init()
