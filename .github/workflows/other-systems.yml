@@ -22,8 +22,7 @@ jobs:
           - tools/test --here --part plain
           - tools/test --here --part booted
           - tools/test --here --part sanitized
-          # This system has no Node.js 26, so the linters of the page are skipped.
-          - env CI=false tools/test --here --part lint
+          - tools/test --here --part lint
     steps:
       - uses: actions/checkout@v6
         with:
@@ -32,9 +31,12 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends debootstrap debian-archive-keyring
+      - uses: actions/setup-node@v6 # for the linters and tests of the page
+        with:
+          node-version: 26
       # The tests need Debian and root.
       - name: Test in a minimal Debian
-        run: sudo env CI=true tools/check-bare --suite trixie ${{ matrix.command }}
+        run: sudo env CI=true PATH="$PATH" tools/check-bare --node --suite trixie ${{ matrix.command }}
   ubuntu-packages:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
