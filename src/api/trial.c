@@ -7,8 +7,8 @@
 #include "base/limits.h"
 #include "base/majority.h"
 #include "base/text.h"
-#include "model/from-phrase.h"
 #include "model/observation.h"
+#include "model/reason.h"
 #include "model/vantage.h"
 
 static const Field trial_fields[] = {
@@ -84,11 +84,9 @@ void trial_conclude(Trial *trial) {
 
 char *trial_redirect_warning(const Trial *trial) {
         FOREACH (const ExplainedVote, vote, trial->votes) {
-                _cleanup_(reason_freep) Reason *reason =
-                                vote->reason ? reason_copy(vote->reason)
-                                             : reason_from_phrase(vote->detail, CHECK_HTTP);
+                const Reason *reason = vote->reason;
 
-                if (reason->kind == REASON_REDIRECTED && reason->subject)
+                if (reason && reason->kind == REASON_REDIRECTED && reason->subject)
                         return g_strdup_printf(
                                         "the target redirects to %s, so a login page there keeps the check "
                                         "up while the target is down",

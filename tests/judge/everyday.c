@@ -4,9 +4,9 @@
 
 #include "everyday.h"
 
+#include "former/phrases.h"
+#include "former/sentences.h"
 #include "model/beat.h"
-#include "model/from-phrase.h"
-#include "model/phrases.h"
 #include "verdict/lookup.h"
 #include "wire/codec.h"
 

@@ -17,6 +17,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 
 # Clients also use the pure rooms that read the configuration and render messages, but none of these.
 DECIDING_ROOMS = ["rules/consensus", "rules/schedule", "rules/verdict", "rules/core"]
+FORMER_FOR_CLIENTS = "former/screen-text.h"  # replies of the daemon have sentences of the history
 ONLY = {
     "clients/applet": [
         "clients/applet", "rules/base", "rules/model", "rules/problems", "clients/client", "api", "clients/display"
@@ -51,7 +52,7 @@ def check_order(source, files, order):
                 continue  # the mains, where everything meets
             elif room_of(target) is None:
                 yield f"{at}, which belongs to no room"
-            elif room_of(target) == FORMER and group_of(room) != "clients":
+            elif room_of(target) == FORMER and (group_of(room) != "clients" or target == FORMER_FOR_CLIENTS):
                 continue
             elif order.index(room_of(target)) > order.index(room):
                 yield f"{at}, but {room_of(target)}/ comes after {room}/"

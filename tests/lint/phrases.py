@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Only the two files at the door use the released phrases, no phrase is added, and the manual has each kind of reason.
+"""Only src/former/ parses a sentence, it gains no phrase, and the manual has each kind of reason.
 
     phrases.py ROOT
 """
@@ -11,14 +11,19 @@ import sys
 
 from rooms import report, walk
 
-HEADER = "src/rules/model/phrases.h"
-DOOR = ("src/rules/model/from-phrase.c", "src/rules/model/to-phrase.c")
+FORMER = "src/former/"
+HEADER = FORMER + "phrases.h"
 # Remove a name together with its phrase. Never add one.
 RELEASED = """
-    HTTP_STATUS JOB_FAILED NO_BEAT JOB_RUNS NODE_SILENT NODE_UNCOUNTED NODE_REBOOTS BAD_DISK EXCERPT DISAGREE
-    ABSTAIN REDIRECTED ANY_PAGE RUN_UNKNOWN NO_INTERNET NO_ROUTE RESOLVER_FAILS RESOLVER_SILENT AGAIN UNCONFIRMED
-    COUNTS_AS_DOWN UP_SINCE_CLOSED NO_QUORUM NO_SUCH_METHOD SKIPPED
+    HTTP_STATUS JOB_FAILED NO_BEAT SERVER_FINDINGS NODE_SILENT NODE_UNCOUNTED NODE_REBOOTS BAD_DISK EXCERPT DISAGREE
+    ABSTAIN RUN_UNKNOWN NO_INTERNET NO_ROUTE RESOLVER_FAILS RESOLVER_SLOW RESOLVER_DENIES OVERLOADED STALLED AGAIN
+    UNCONFIRMED COUNTS_AS_DOWN UP_SINCE_CLOSED
 """.split()
+PARSER = re.compile(r'#\s*include.*\b(?:phrases|sentences)\.h|\bPHRASE_[A-Z]')
+# A search in a variable or member that has one of quptime's sentences. A stranger's words have other names.
+SEARCH = re.compile(
+    r"\b(?:strstr|strcasestr|strncmp|sscanf|g_strrstr|g_strstr_len|g_str_has_prefix|g_str_has_suffix)\(\s*[^,()]*"
+    r"(?:\b(?:\w+_)?(?:detail|cause)|(?:->|\.)(?:note|answer)|reason(?:->|\.)text)\b[^,()]*,")
 
 
 def read(root, path):
@@ -28,9 +33,10 @@ def read(root, path):
 
 def find_users(root, paths):
     for path in paths:
-        for number, line in enumerate(read(root, path).splitlines(), 1):
-            if re.search(r'#\s*include.*\bphrases\.h|\bPHRASE_[A-Z]', line):
-                yield f"{path}:{number}: only {' and '.join(DOOR)} may use phrases"
+        text = read(root, path)
+        for found in (*PARSER.finditer(text), *SEARCH.finditer(text)):
+            number = text.count("\n", 0, found.start()) + 1
+            yield f"{path}:{number}: only {FORMER} may parse a sentence; give the fact a field"
 
 
 def find_new_phrases(root):
@@ -49,7 +55,7 @@ def find_undocumented_kinds(root):
 
 def main():
     root = sys.argv[1]
-    paths = [path for path in walk(root, [".c", ".h"]) if path.startswith("src/") and path not in (HEADER, *DOOR)]
+    paths = [path for path in walk(root, [".c", ".h"]) if path.startswith("src/") and not path.startswith(FORMER)]
     complaints = [*find_users(root, paths), *find_new_phrases(root), *find_undocumented_kinds(root)]
     return report(complaints, f"phrases in {len(paths)} files", len(paths))
 

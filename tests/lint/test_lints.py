@@ -159,7 +159,7 @@ TESTS = {
     ),
     "code that searches a sentence": in_tree(
         "phrases.py", "phrases", "src/rules/wording/reader.c:2: only", "PHRASE_ON_FIRE is new", "lacks the kind on-fire",
-        ": 3 complaints"
+        "src/rules/wording/reader.c:4: only", ": 4 complaints"
     ),
     "an API that pastes JSON": in_tree(
         "api.py", "api", "token-reply.c:2: pastes JSON", 'token-reply.c:5: compares the name "RemoveCheck"', ": 4 complaints"

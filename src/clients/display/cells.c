@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/text.h"
-#include "model/from-phrase.h"
+#include "former/screen-text.h"
 
 char *check_alerts_text(const GPtrArray *alerts) {
         GString *s = g_string_new(NULL);

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "base/zone.h"
-#include "model/from-phrase.h"
+#include "former/screen-text.h"
 
 char *text_seconds(uint64_t seconds) {
         static const struct {

@@ -8,8 +8,8 @@
 #include "display/cells.h"
 #include "display/why.h"
 #include "display/words.h"
+#include "former/screen-text.h"
 #include "model/findings.h"
-#include "model/from-phrase.h"
 #include "model/to-phrase.h"
 #include "problems/outage-words.h"
 

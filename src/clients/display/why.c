@@ -10,7 +10,7 @@
 #include "display/cells.h"
 #include "display/table.h"
 #include "display/words.h"
-#include "model/from-phrase.h"
+#include "former/screen-text.h"
 #include "model/item-note.h"
 #include "model/observation.h"
 #include "model/vantage.h"

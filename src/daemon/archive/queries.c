@@ -12,7 +12,7 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "core/history.h"
-#include "model/from-phrase.h"
+#include "former/screen-text.h"
 #include "wire/codec.h"
 
 #define DEFAULT_RANGE (7 * SECONDS_PER_DAY)

@@ -20,10 +20,10 @@
 #include "history/late-reports.h"
 #include "model/answer-reason.h"
 #include "model/credential.h"
-#include "model/from-phrase.h"
 #include "model/page.h"
 #include "model/problem.h"
 #include "model/proxy.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 
 /* ---- digests for bus/health.h ---- */
@@ -118,8 +118,10 @@ void read_check_health(Bus *bus, const Check *check) {
         (void) read_votes(bus, check, &stale_since, &late_since);
 }
 
-static GPtrArray *show_reasons(const Check *check, const CheckView *view) {
-        g_autoptr(GPtrArray) reasons = reasons_of_detail(view->reasons, view->detail, check->type);
+static GPtrArray *show_reasons(const CheckStatus *status, const CheckView *view) {
+        const bool is_of_status = status && view->detail == status->detail; /* see read_votes() */
+        g_autoptr(GPtrArray) reasons = is_of_status ? stored_reasons_get(&check_status_type, status)
+                                                    : reasons_or_text(view->reasons, view->detail);
         GPtrArray *shown = reasons_new();
 
         FOREACH (const Reason, reason, reasons) {
@@ -153,7 +155,7 @@ void show_check_state(Bus *bus, const Check *check, CheckInfo *info) {
         info->ok = view.ok;
         info->total = view.total;
         info->detail = g_strdup(view.detail);
-        info->reasons = text_is_set(view.detail) ? show_reasons(check, &view) : NULL;
+        info->reasons = text_is_set(view.detail) ? show_reasons(status, &view) : NULL;
         info->unstable_detail = g_strdup(view.unstable_detail);
         info->dissent = g_strdup(view.dissent);
         info->stale_reason = view.stale ? g_strdup(doubt_to_string(view.doubt)) : NULL;

@@ -14,7 +14,7 @@
 static bool reports_locally(const Value *value, const Check *check) {
         const Beat *beat = value_object(value, RECORD_BEAT, check->id);
 
-        return beat && beat_has_details(beat) && text_is_set(beat->node_id) && !beat->over_http;
+        return beat && text_is_set(beat->node_id) && !beat->over_http;
 }
 
 /* Only the first beat shows whether a check is for a server or a job. */

@@ -10,9 +10,9 @@
 #include "base/text.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/finding.h"
-#include "model/from-phrase.h"
 #include "model/reason.h"
 #include "model/remedy.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 #include "verdict/ballot.h"
 
@@ -41,7 +41,7 @@ static Reason *find_abstention(const Verdict *verdict, const Check *check, usec_
 
         if (!view || !view->live || view->abstained + majority_of(view->total) <= view->total)
                 return NULL;
-        reasons = reasons_of_detail(view->reasons, view->detail, check->type);
+        reasons = reasons_or_text(view->reasons, view->detail);
         FOREACH (const Reason, reason, reasons)
                 if (reason->abstains && (!most || reason->votes > most->votes))
                         most = reason;

@@ -10,7 +10,6 @@
 #include "manager/core-loop.h"
 #include "manager/internal.h"
 #include "membership/invitations.h"
-#include "model/to-phrase.h"
 #include "node/identity-files.h"
 #include "node/messages.h"
 #include "node/outsiders.h"
@@ -96,7 +95,7 @@ static void on_call(void *userdata, const char *from, const char *method, const 
         else if (strcmp(method, METHOD_TEST_ALERT) == 0 || strcmp(method, METHOD_TEST_CHECK) == 0)
                 test_messages_call(m->test_messages, from, method, params, call);
         else
-                transport_call_fail(call, no_such_method_to_phrase());
+                transport_call_fail(call, "no such method");
 }
 
 /* ---- connections ---- */

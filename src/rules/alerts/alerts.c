@@ -178,7 +178,7 @@ void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *a
                 if (recipient->at >= failure->at) {
                         failure->at = recipient->at;
                         failure->answer = recipient->answer;
-                        failure->reason = recipient_reason(recipient);
+                        failure->reason = recipient->reason;
                         failure->needs_edit = recipient_needs_edit(recipient);
                 }
         }

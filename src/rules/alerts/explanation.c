@@ -15,7 +15,7 @@
 #include "cluster/voters.h"
 #include "delivery/notices.h"
 #include "model/document.h"
-#include "model/from-phrase.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 #include "verdict/ballot.h"
 
@@ -60,7 +60,7 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
                 e->instability = g_strdup(instability_to_string(status->instability));
         e->unstable_since = status->unstable_since;
         e->unstable_until = check_status_settled_at(status);
-        reasons = reasons_of_detail(status->reasons, status->detail, from->check->type);
+        reasons = stored_reasons_get(&check_status_type, status);
         FOREACH (const Reason, reason, reasons)
                 if (reason->quotes_body && !e->decided_body)
                         e->decided_body = g_strdup(reason->quote);

@@ -141,12 +141,12 @@ RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *
         return holds->now < next.delay_end ? OUTCOME_FURTHER_AWAITS_DELAY : OUTCOME_FURTHER_FAILURE;
 }
 
-static void explain(NoticeItem *item, Reason *reason_consumed) {
+static void explain(const Holds *holds, NoticeItem *item, Reason *reason_consumed) {
         g_autoptr(GPtrArray) reasons = reasons_new();
 
         reason_consumed->votes = reason_consumed->votes ?: item->transition->not_ok;
         g_ptr_array_add(reasons, reason_consumed);
-        transition_set_reasons(item->transition, reasons);
+        transition_set_reasons(item->transition, reasons, value_level(holds->value));
 }
 
 static void tell_silence(Holds *holds, const Check *check, const Silence *silence, IncidentAlert *sent,
@@ -158,7 +158,7 @@ static void tell_silence(Holds *holds, const Check *check, const Silence *silenc
                 return;
         if (item->event == NOTICE_REMINDER && is_new)
                 item_note_add(item, NOTED_FURTHER_FAILURE);
-        explain(item, silence_reason(holds, check));
+        explain(holds, item, silence_reason(holds, check));
 }
 
 /* The first message about a finding begins no hour, so it is dated an hour back. The findings of one message
@@ -192,7 +192,7 @@ static void tell_findings(Holds *holds, const Incident *incident, const Check *c
                 sent->told_silence = 0;
         }
         sent->told_findings = findings_newest(beat->findings);
-        explain(item, beat_failure(beat));
+        explain(holds, item, beat_failure(beat));
 }
 
 void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent, NoticeItem *item) {

@@ -17,6 +17,7 @@
 #include "model/answer-reason.h"
 #include "model/beat.h"
 #include "model/reason.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 
 Check *check_for_message(const Check *check) {
@@ -40,6 +41,7 @@ Transition *transition_from_status(const Value *value, const Check *check, const
                         .not_ok = status->not_ok,
                         .detail = status->detail,
                         .reasons = status->reasons,
+                        .reason_kind = status->reason_kind,
                         .node_id = status->decided_by,
                         .term = status->decided_term,
                         .when = status->since,
@@ -77,6 +79,7 @@ static void set_text(char **member, const char *text) {
 /* The end of an outage replaces the transition that a queued DOWN needs. */
 static PastDown *keep_down(Incident *incident) {
         const Transition *down = incident->transition;
+        g_autoptr(GPtrArray) reasons = NULL;
         bool is_needed = false;
         PastDown *past;
 
@@ -88,8 +91,9 @@ static PastDown *keep_down(Incident *incident) {
                 return NULL;
         past = past_down_copy(&(PastDown){
                         .number = down->number, .when = transition_began(down), .not_ok = down->not_ok });
-        past->detail = text_clean(down->detail ?: "", PAST_DETAIL_MAX_BYTES);
-        past->reasons = reasons_copy_within(down->reasons, PAST_REASONS_MAX_BYTES);
+        reasons = transition_reasons(down);
+        stored_reasons_set(stored_reasons_of(&past_down_type, past), reasons,
+                        down->reason_kind ? LEVEL_2_1 : LEVEL_MIN);
         return past;
 }
 
@@ -149,6 +153,7 @@ static void set_state(CheckStatus *status, const Transition *transition) {
         set_text(&status->detail, transition->detail);
         object_copy_field(object_field(&check_status_type, "reasons"), status,
                         &(CheckStatus){ .reasons = transition->reasons });
+        set_text(&status->reason_kind, transition->reason_kind);
         set_text(&status->decided_by, transition->node_id);
 }
 
@@ -419,6 +424,7 @@ static void stop_watching(
         transition.not_ok = old->not_ok;
         transition.detail = old->detail;
         transition.reasons = old->reasons;
+        transition.reason_kind = old->reason_kind;
         if (incident->phase == INCIDENT_OPEN)
                 set_phase(incident, INCIDENT_CLOSED, &transition, check);
         else if (incident->phase == INCIDENT_UP)
@@ -581,13 +587,15 @@ static bool is_fault_of_uplink(const Holds *holds, const AlertFailure *failure) 
 }
 
 /* The detail is the whole answer. */
-static void explain_failure(const Alert *alert, const AlertFailure *failure, Transition *transition) {
+static void explain_failure(
+                const Holds *holds, const Alert *alert, const AlertFailure *failure, Transition *transition) {
         g_autoptr(GPtrArray) reasons = reasons_new();
         Reason *reason = answer_reason(alert, failure->answer, failure->reason);
 
         set_text(&reason->text, failure->answer);
         g_ptr_array_add(reasons, reason);
-        transition_set_reasons(transition, text_is_set(failure->answer) ? reasons : NULL);
+        transition_set_reasons(
+                        transition, text_is_set(failure->answer) ? reasons : NULL, value_level(holds->value));
 }
 
 /* Notifications about alerts open no incident, or two alerts could report each other without end. And an
@@ -617,7 +625,7 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
                                         failure.checks_since / USEC_PER_SEC);
 
                         incident->since = failure.checks_since;
-                        explain_failure(alert, &failure, incident->transition);
+                        explain_failure(holds, alert, &failure, incident->transition);
                         delta_put_object(delta, RECORD_INCIDENT, incident);
                 }
         }
@@ -654,7 +662,7 @@ void transition_explain_unprobed(const Holds *holds, const Check *check, Transit
         g_autoptr(GPtrArray) reasons =
                         verdict_unprobed_reasons(holds->master->verdict, check->id, holds->master->boottime);
 
-        transition_set_reasons(transition, reasons);
+        transition_set_reasons(transition, reasons, value_level(holds->value));
 }
 
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
@@ -715,12 +723,12 @@ static void begin_mark(Holds *holds, const Check *check, const Incident *ended, 
         Incident *incident = ended ? incident_copy(ended)
                                    : open_incident(holds->value, INCIDENT_UNSTABLE, check, by,
                                                      by->when / USEC_PER_SEC);
+        g_autofree char *reason =
+                        verdict_unstable_reason(holds->master->verdict, check->id, holds->master->boottime);
 
         set_phase(incident, INCIDENT_OPEN, by, check);
         incident->since = status->unstable_since;
-        g_free(incident->transition->detail);
-        incident->transition->detail =
-                        verdict_unstable_reason(holds->master->verdict, check->id, holds->master->boottime);
+        transition_set_text(incident->transition, reason, value_level(holds->value));
         set_text(&status->unstable_incident, incident->id);
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "consensus/clock.h"
 #include "model/beat.h"
-#include "model/from-phrase.h"
+#include "model/stored-reasons.h"
 
 #define NEXT_RUN_SOON_USEC USEC_PER_HOUR
 #define VOTES_FOLLOW_USEC USEC_PER_MINUTE         /* after a beat or a deadline, with their rounds */
@@ -38,7 +38,7 @@ Reason *missed_beat_outage(const Value *value, const Beat *beat) {
                 return NULL;
         if (beat->rescheduled_at >= status->since) /* a window has excused the outage */
                 return NULL;
-        reasons = reasons_of_detail(status->reasons, status->detail, CHECK_BEAT);
+        reasons = stored_reasons_get(&check_status_type, status);
         FOREACH (const Reason, reason, reasons)
                 if (is_about_missing_beat(reason) && !has_reported_since(status, reason, beat))
                         return reason_copy(reason);
@@ -229,7 +229,7 @@ usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now) {
 static bool may_be_reporting(Holds *holds, const Check *check, const Beat *beat) {
         usec_t expected;
 
-        if (!beat_has_details(beat) || beat_is_failed_run(beat) || is_down_as_late(holds->value, beat))
+        if (beat_is_failed_run(beat) || is_down_as_late(holds->value, beat))
                 return false;
         expected = expected_at_last(check, beat, holds->now);
         /* An earlier absence may have cost the end of a run. */
@@ -260,14 +260,13 @@ bool missed_beat_needs_last_node(const Value *value, const Beat *last) {
 }
 
 static Receivers receivers_after(const Value *value, const JobReceivers *of_jobs, const Beat *last) {
-        const char *node_id = beat_has_details(last) ? last->node_id : NULL;
         size_t n;
         Record *const *peers = value_slice(value, RECORD_PEER, &n);
 
         if (!missed_beat_needs_last_node(value, last))
                 return of_jobs->anywhere;
         for (size_t i = 0; i < MIN(n, G_N_ELEMENTS(of_jobs->by_node)); i++)
-                if (g_strcmp0(peers[i]->id, node_id) == 0)
+                if (g_strcmp0(peers[i]->id, last->node_id) == 0)
                         return of_jobs->by_node[i];
         return of_jobs->anywhere;
 }

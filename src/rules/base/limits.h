@@ -37,7 +37,7 @@
 #define TIMEOUT_DEFAULT_USEC (10 * USEC_PER_SEC) /* the smaller of this and the interval */
 #define BODY_MATCH_WINDOW_BYTES (1024 * 1024)    /* of a target's answer */
 #define ERROR_PAGE_MAX_BYTES 2048                /* searched for the reason of a status 403 */
-#define REASONS_MAX_BYTES 640                   /* of a record, encoded; LEVEL_MIN ignores a larger reason */
+#define REASONS_MAX_BYTES 640                   /* encoded; larger ones are condensed: reasons_fit() */
 #define EXCERPT_MAX_BYTES 200                   /* of an error page, for quote_body */
 #define EXCERPT_PAGE_MAX_BYTES 4096             /* read for it */
 #define EXCERPT_WAIT_USEC (200 * USEC_PER_MSEC) /* for those bytes, after the probe has failed */

@@ -104,7 +104,6 @@ static void take_details(Beat *beat, const Beat *report) {
         beat->over_http = report->over_http;
         beat->known_nodes = report->known_nodes;
         beat->unheard_from = 0;
-        beat->details_number = beat->number + 1;
 }
 
 static void end_run(Beat *beat, const Beat *report) {
@@ -120,6 +119,7 @@ static void end_run(Beat *beat, const Beat *report) {
         beat->delay = report->delay;
         beat->failed = report->failed;
         beat->exit_status = report->failed ? report->exit_status : 0;
+        beat->details_number = beat->number; /* both marks are for LEVEL_MIN */
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         beat->duration = beat->started_at > 0 && duration < RUN_MAX_USEC && !is_other_run ? duration : 0;
         beat->rescheduled_at = 0;

@@ -9,7 +9,7 @@
 static char *encode(RecordKind kind, const void *object, size_t expected_size) {
         GString *text = g_string_sized_new(expected_size);
 
-        codec_encode(record_object_type(kind), object, text);
+        codec_encode_as(record_object_type(kind), object, CODEC_RECORD, text);
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 

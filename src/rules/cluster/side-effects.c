@@ -540,11 +540,11 @@ static void compare_dependencies(Comparison *c) {
         g_autoptr(GPtrArray) full = entries_new(), released = entries_new();
 
         FOREACH (const Changed, changed, c->changed)
-                if (changed->old && changed->new &&loses_dependency(c, changed->old))
+                if (changed->old && changed->new && loses_dependency(c, changed->old))
                         g_ptr_array_add(released, g_strdup(name_of(changed->new)));
         say_list(c, "a removed check", "no longer holds back the notifications of", released);
         FOREACH (const Changed, changed, c->changed)
-                if (changed->old && changed->new &&is_full(changed->new) &&
+                if (changed->old && changed->new && is_full(changed->new) &&
                                 lacks_inherited(c, changed->old, changed->new))
                         g_ptr_array_add(full, g_strdup(name_of(changed->new)));
         say_list(c,
@@ -598,7 +598,7 @@ static void compare_receiver(Comparison *c, const Peer *removed) {
         FOREACH (const Check, check, checks) {
                 const Beat *beat = value_object(c->before, RECORD_BEAT, check->id);
 
-                if (beat && beat_has_details(beat) && g_strcmp0(beat->node_id, removed->node_id) == 0)
+                if (beat && g_strcmp0(beat->node_id, removed->node_id) == 0)
                         g_ptr_array_add(stranded, g_strdup(name_of(check)));
         }
         if (stranded->len == 0)

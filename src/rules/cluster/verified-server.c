@@ -1,15 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "cluster/verified-server.h"
 
-#include "model/from-phrase.h"
+#include "model/reason.h"
 
-static bool is_down_for_certificate(const CheckStatus *status, const Check *check) {
-        g_autoptr(GPtrArray) reasons = NULL;
-
-        if (status->state != CHECK_DOWN)
-                return false;
-        reasons = reasons_of_detail(status->reasons, status->detail, check->type);
-        return reasons_find(reasons, REASON_BAD_CERTIFICATE);
+/* A reason in the short form does not count: it blames no setting, as for an expired certificate. */
+static bool is_down_for_certificate(const CheckStatus *status) {
+        return status->state == CHECK_DOWN && reasons_find(status->reasons, REASON_BAD_CERTIFICATE);
 }
 
 bool check_may_have_verified_server(const Value *value, const Check *check) {
@@ -23,5 +19,5 @@ bool check_may_have_verified_server(const Value *value, const Check *check) {
                 return true;
         /* A check loses its record while it is disabled. So it fails for a certificate that was replaced
          * meanwhile: first while it has no state, and then for as long as that outage lasts. */
-        return status->state == CHECK_UNKNOWN || is_down_for_certificate(status, check);
+        return status->state == CHECK_UNKNOWN || is_down_for_certificate(status);
 }

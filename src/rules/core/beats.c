@@ -156,7 +156,7 @@ bool beats_take(Core *core, Instant now, const Change *change) {
 
         if (!watch->sending.beat && !watch->next.beat)
                 g_ptr_array_add(core->beats->busy, watch);
-        beat->number = beat->details_number = watch->last->number;
+        beat->number = beat->details_number = watch->last->number; /* the marks are for LEVEL_MIN */
         g_free(beat->node_id);
         beat->node_id = g_strdup(core->node_id);
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
@@ -344,7 +344,7 @@ static char *node_absence_text(const Core *core, Instant now, const Beat *beat, 
         PeerLife life;
         bool was_down;
 
-        if (!beat_has_details(beat) || !text_is_set(beat->node_id))
+        if (!text_is_set(beat->node_id))
                 return NULL;
         peer = value_peer(core->value, beat->node_id);
         if (!peer)
@@ -527,7 +527,7 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
         if (!report->beat || report->beat->at == 0)
                 return;
         beat = *report->beat;
-        beat.exit_number = beat.details_number = ++beat.number;
+        beat.number++;
         beat.delay = 0;
         beat.started_at = beat.rescheduled_at = beat.unheard_from = 0;
         local = *watch;

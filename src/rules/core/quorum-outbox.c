@@ -7,6 +7,7 @@
 #include "delivery/attempt-result.h"
 #include "delivery/notices.h"
 #include "delivery/retry.h"
+#include "former/reasons.h"
 #include "wording/message.h"
 
 #define SENDING_MAX 16
@@ -35,6 +36,8 @@ const ObjectType quorum_pending_type = OBJECT_TYPE(Pending, "notification", pend
 
 void quorum_outbox_init(QuorumOutbox *outbox) {
         outbox->pending = outbox->pending ?: object_list_new(&quorum_pending_type);
+        FOREACH (Pending, pending, outbox->pending)
+                former_reasons_read(&notice_type, pending->notice);
         outbox->turns = turns_new();
         outbox->send_at = outbox->pending->len > 0 ? 0 : USEC_INFINITY;
 }

@@ -157,7 +157,7 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
                         .when = usec_sub(now.realtime,
                                         is_lost ? 0 : now.boottime - core->quorum->loss.back_at),
         });
-        transition_set_reasons(transition, is_lost ? reasons : NULL);
+        transition_set_reasons(transition, is_lost ? reasons : NULL, value_level(core->value));
         return transition;
 }
 

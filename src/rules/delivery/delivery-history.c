@@ -43,7 +43,7 @@ DeliveryReport *delivery_report_new_of(const Notice *notice, const NoticeItem *i
         report->result = g_strdup(delivery_state_to_string(recipient->state));
         report->attempts = recipient->attempts;
         report->answer = text_clean(
-                        answer_fact(recipient->answer, recipient_reason(recipient)), DETAIL_MAX_BYTES);
+                        answer_fact(recipient->answer, recipient->reason), DETAIL_MAX_BYTES);
         report->node_id = g_strdup(node_id);
         report->created = notice->created;
         report->at = recipient->at;

@@ -4,7 +4,6 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "model/form-words.h"
-#include "model/from-phrase.h"
 #include "model/setting.h"
 #include "model/to-phrase.h"
 
@@ -102,18 +101,12 @@ Reason *reason_received(const Reason *reason) {
         return reason ? brief_with_text(reason, reason->text) : NULL;
 }
 
-static Reason *read_answer(const Alert *alert, const char *answer) {
-        _cleanup_(reason_freep) Reason *read =
-                        reason_from_answer(answer ?: "", alert_kind(alert) == ALERT_SMTP);
-
-        reason_blame_alert(read, alert);
-        return reason_brief(read);
-}
-
 Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason) {
-        Reason *whole = reason && !reason_equal(reason, &(Reason){}) ? reason_copy(reason)
-                                                                     : read_answer(alert, answer);
+        Reason *whole = reason_copy(reason ?: &(Reason){});
 
+        reason_blame_alert(whole, alert); /* former/reasons.h does not know the alert */
+        whole->fault = reason_fault(whole);
+        g_clear_pointer(&whole->subject, g_free);
         g_free(whole->text);
         whole->text = g_strdup(answer_fact(answer, reason));
         return whole;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Why a message was not delivered. Records and clients have the frozen sentence, the `answer`, and beside it
+/* Why a message was not delivered. Records and clients have the sentence, the `answer`, and beside it
  * a brief reason:
  *
  *   answer   TLS: the mail server does not offer STARTTLS; check --smtp-port, or …
@@ -25,8 +25,7 @@ Reason *reason_brief(const Reason *reason);
 /* The same for a brief reason from another node, which may exceed its limits. NULL gives NULL. */
 Reason *reason_received(const Reason *reason);
 
-/* For clients and decisions: the brief reason, with the fact as its text. A stored answer may have no
- * reason, so it may be NULL or empty. It is then read from the answer. */
+/* For clients and decisions: the brief reason, with the fact as its text. reason may be NULL. */
 Reason *answer_reason(const Alert *alert, const char *answer, const Reason *reason);
 
 /* These accept NULL for the answer and for the brief reason. */

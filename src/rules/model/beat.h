@@ -28,10 +28,9 @@ typedef struct Beat {
         usec_t delay; /* from the beat to the request that committed it */
         bool failed;
         char *message; /* beat_lines(), or the first findings */
-        /* Of a job that has failed; 0: not known. In a record it holds only for the beat with that number,
-         * like the excuse below. LEVEL_MIN ignores the status without the number. */
-        uint64_t exit_status;
-        uint64_t exit_number;
+        uint64_t exit_status; /* of a job that has failed; 0: not known */
+        /* Both repeat `number`. Only former/reasons.h and nodes at LEVEL_MIN read them. */
+        uint64_t exit_number, details_number;
         usec_t duration;       /* from the start to the last beat; 0: no start was reported */
         usec_t started_at;     /* of a run that has not ended; 0: none */
         usec_t rescheduled_at; /* the check got other times after the last beat; 0: it did not */
@@ -45,9 +44,6 @@ typedef struct Beat {
         usec_t absent_from;
         usec_t absent_until;
         uint64_t excused_number;
-        /* The remaining members hold only while this is the number of the beat: beat_has_details().
-         * LEVEL_MIN ignores them without it. */
-        uint64_t details_number;
         bool lists_findings; /* it is from a server, whose message does if it has failed: model/findings.h */
         GPtrArray *findings; /* of BeatFinding; only a record has their dates */
         char *node_id;       /* of the node that took the beat; NULL: not known */
@@ -59,8 +55,6 @@ typedef struct Beat {
 } Beat;
 DECLARE_OBJECT(Beat, beat);
 
-/* False if a stored beat has no details, or those of an earlier one. */
-bool beat_has_details(const Beat *beat);
 /* The one test of whether a check watches a server. False before its first beat. */
 bool beat_is_from_server(const Beat *beat);
 /* The same for clients: BEAT_SOURCE_SERVER, BEAT_SOURCE_JOB, or NULL before the first beat. */

@@ -178,7 +178,8 @@ typedef struct CheckStatus {
         uint64_t ok;          /* votes of the round that decided */
         uint64_t not_ok;
         char *detail;       /* of the failing voter with the smallest NodeID, or empty */
-        GPtrArray *reasons; /* read them with reasons_of_detail() */
+        GPtrArray *reasons; /* read them with stored_reasons_get() */
+        char *reason_kind;  /* model/stored-reasons.h */
         char *decided_by;   /* NodeID of the master */
         uint64_t decided_term;
         usec_t down_end;  /* when it last stopped being down; 0: never */

@@ -8,7 +8,7 @@
 #include "model/notice.h"
 
 #define PAST_DETAIL_MAX_BYTES 256
-#define PAST_REASONS_MAX_BYTES 200 /* so only a short detail has them */
+#define PAST_REASONS_MAX_BYTES 200 /* like REASONS_MAX_BYTES */
 /* An incident reopens if its check goes down again within this time. */
 #define INCIDENT_CALM_USEC (10 * USEC_PER_MINUTE)
 
@@ -74,7 +74,8 @@ typedef struct PastDown {
         usec_t when;
         uint64_t not_ok;
         char *detail;
-        GPtrArray *reasons; /* of at most PAST_REASONS_MAX_BYTES */
+        GPtrArray *reasons; /* model/stored-reasons.h, like the next */
+        char *reason_kind;
 } PastDown;
 DECLARE_OBJECT(PastDown, past_down);
 
@@ -168,6 +169,7 @@ DECLARE_OBJECT(Incident, incident);
 /* The kind of the incident that an item is about. Events without an incident, such as UP, count as
  * outages. */
 IncidentKind incident_kind_of_item(const NoticeItem *item);
+IncidentKind incident_kind_of_id(const char *incident_id); /* "web-certificate-3" */
 
 IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_id); /* NULL: none */
 bool incident_is_known(const Incident *incident);                                   /* to any alert */

@@ -2,10 +2,9 @@
 #include "model/item-note.h"
 
 #include "base/text.h"
-#include "model/from-phrase.h"
 #include "model/to-phrase.h"
 
-G_STATIC_ASSERT(_NOTE_FLAG_MAX < 53); /* a number in JSON keeps no more bits */
+G_STATIC_ASSERT(NOTED(_NOTE_FLAG_MAX) <= NOTED_INCOMPLETE);
 
 static const Field item_note_fields[] = {
         FIELD(ItemNote, flags, FIELD_UINT),
@@ -16,8 +15,11 @@ static const Field item_note_fields[] = {
 const ObjectType item_note_type = OBJECT_TYPE(ItemNote, "note", item_note_fields);
 
 void item_note_add_with(NoticeItem *item, NoteFlag flag, const ItemNote *values) {
-        ItemNote *note = item->noted = item->noted ?: item_note_new();
+        ItemNote *note;
 
+        if (item->noted && item->noted->flags & NOTED_INCOMPLETE) /* its flags lack their values */
+                item_note_clear(item);
+        note = item->noted = item->noted ?: item_note_new();
         note->flags |= NOTED(flag);
         note->span = values->span ?: note->span;
         note->count = values->count ?: note->count;
@@ -45,7 +47,7 @@ const ItemNote *item_note_of(const NoticeItem *item) {
 }
 
 bool item_note_has(const NoticeItem *item, NoteFlag flag) {
-        return (item->noted ? item->noted->flags : note_flags_from_phrase(item)) & NOTED(flag);
+        return item->noted && item->noted->flags & NOTED(flag);
 }
 
 char *redirect_certificate_text(const char *host, const char *ca_name) {

@@ -64,6 +64,9 @@ typedef enum NoteFlag {
 } NoteFlag;
 
 #define NOTED(flag) (UINT64_C(1) << (flag))
+/* The flags were recovered from a sentence that may say more: former/reasons.h. It is the last bit that a
+ * number in JSON keeps. */
+#define NOTED_INCOMPLETE NOTED(52)
 
 /* No note has two flags that use the same value. */
 typedef struct ItemNote {
@@ -81,7 +84,6 @@ void item_note_clear(NoticeItem *item);
 
 /* NULL: the item has only the sentence, or flags of a newer version. Show that sentence as it is. */
 const ItemNote *item_note_of(const NoticeItem *item);
-/* For an item that has only the sentence, it knows the flags of note_flags_from_phrase(). */
 bool item_note_has(const NoticeItem *item, NoteFlag flag);
 
 /* What ends on the host to which a check is redirected: "certificate of the redirect target example.org".

@@ -25,7 +25,6 @@ room_sources = files(
         'finding-memory.c',
         'finding-returns.c',
         'findings.c',
-        'from-phrase.c',
         'form-words.c',
         'history.c',
         'hold.c',
@@ -57,6 +56,7 @@ room_sources = files(
         'setting.c',
         'status-note.c',
         'tags.c',
+        'stored-reasons.c',
         'to-phrase.c',
         'vantage.c',
 )

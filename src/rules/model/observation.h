@@ -89,8 +89,9 @@ DECLARE_OBJECT(Observation, observation);
 
 /* Sets the reason, which is copied, and the detail. */
 void observation_set_reason(Observation *observation, const struct Reason *reason);
-/* For a vote that arrives: afterwards it has a reason that gives its detail, or none if it is ok. */
-void observation_settle_reason(Observation *observation, CheckKind kind);
+/* For a vote that arrives: afterwards it has a reason, or none if it is ok. Its detail is in this node's
+ * words, so that equal reasons count as one. */
+void observation_settle_reason(Observation *observation);
 /* A copy of its reason that quotes the start of an error page. excerpt may be NULL. */
 struct Reason *observation_reason_with_excerpt(const Observation *observation, const char *excerpt);
 

@@ -165,12 +165,12 @@ GPtrArray *reasons_copy(const GPtrArray *reasons) {
         return copy;
 }
 
-GPtrArray *reasons_copy_within(const GPtrArray *reasons, size_t max_bytes) {
+size_t reasons_size(const GPtrArray *reasons) {
         uint64_t size = strlen("[]");
 
         FOREACH (const Reason, reason, reasons)
                 size += reason_size(reason) + strlen(",");
-        return size <= max_bytes ? reasons_copy(reasons) : NULL;
+        return MIN(size, G_MAXINT);
 }
 
 Reason *reasons_add(GPtrArray **reasons, const Reason *reason) {

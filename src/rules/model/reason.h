@@ -5,7 +5,7 @@
  * a sentence. Each reader words a reason once:
  *
  *   {"kind":"job-late","limit":90000000000}
- *   no beat within 25h0m0s                   the frozen sentence: model/to-phrase.h
+ *   no beat within 25h0m0s                   for programs: model/to-phrase.h
  *   the job has not reported within 25 h     in a message: wording/reason.h
  *
  * Other headers should declare `struct Reason` instead of including this one. */
@@ -141,8 +141,7 @@ GPtrArray *reasons_copy(const GPtrArray *reasons);
 Reason *reasons_add(GPtrArray **reasons, const Reason *reason);
 const Reason *reasons_find(const GPtrArray *reasons, ReasonKind kind); /* NULL: none */
 unsigned reasons_count_failures(const GPtrArray *reasons); /* the different ones, in a summary of votes */
-/* A copy to store or to send. NULL if its JSON may have more than max_bytes: the sentence must then do. */
-GPtrArray *reasons_copy_within(const GPtrArray *reasons, size_t max_bytes);
+size_t reasons_size(const GPtrArray *reasons);             /* as reason_size() */
 
 /* One line of at most DETAIL_MAX_BYTES from the sentences that `word` makes. Failing votes are counted only
  * if they differ: "timeout (2), status 502 (1); 1 abstains: no ICMP permission". The caller frees. */

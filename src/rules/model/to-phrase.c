@@ -6,40 +6,39 @@
 #include "base/limits.h"
 #include "base/span.h"
 #include "base/text.h"
-#include "model/phrases.h"
 
 /* ---- reasons ---- */
 
 const char *reason_kind_to_phrase(ReasonKind kind) {
         static const char *const phrases[_REASON_KIND_MAX] = {
                 [REASON_SERVER_FINDINGS] = "the server reports",
-                [REASON_RUN_UNKNOWN] = PHRASE_RUN_UNKNOWN,
-                [REASON_NO_INTERNET] = PHRASE_NO_INTERNET,
-                [REASON_NO_ROUTE] = PHRASE_NO_ROUTE,
-                [REASON_RESOLVER_FAILS] = PHRASE_RESOLVER_FAILS,
-                [REASON_RESOLVER_SILENT] = PHRASE_RESOLVER_SILENT,
+                [REASON_RUN_UNKNOWN] = "the last run is unknown",
+                [REASON_NO_INTERNET] = "this node cannot reach the internet",
+                [REASON_NO_ROUTE] = "no route from this node",
+                [REASON_RESOLVER_FAILS] = "this node's resolver fails",
+                [REASON_RESOLVER_SILENT] = "no answer from any resolver",
                 [REASON_RESOLVER_SLOW] = "this node's resolver is slow",
                 [REASON_RESOLVER_DENIES] = "this node's resolver denies names that exist",
                 [REASON_NO_NSS_MODULE] = "this node cannot load an NSS module that may know the name",
                 [REASON_OVERLOADED] = "this node cannot keep up with its checks",
                 [REASON_STALLED] = "this node stalled",
-                [REASON_NODE_SILENT] = PHRASE_NODE_SILENT,
-                [REASON_NODE_REBOOTS] = PHRASE_NODE_REBOOTS,
+                [REASON_NODE_SILENT] = "node does not respond",
+                [REASON_NODE_REBOOTS] = "node reboots repeatedly",
         };
 
         return phrases[kind];
 }
 
 const char *bad_disk_to_phrase(void) {
-        return PHRASE_BAD_DISK;
+        return "disk full or failing";
 }
 
 char *http_status_to_phrase(unsigned status, const char *words) {
-        return g_strchomp(g_strdup_printf(PHRASE_HTTP_STATUS "%u %s", status, words));
+        return g_strchomp(g_strdup_printf("status %u %s", status, words));
 }
 
 char *redirect_to_phrase(const char *origin) {
-        return g_strconcat(PHRASE_REDIRECTED, origin, NULL);
+        return g_strconcat("redirected to ", origin, NULL);
 }
 
 char *exit_status_to_phrase(int64_t status) {
@@ -49,15 +48,15 @@ char *exit_status_to_phrase(int64_t status) {
 static char *failed_job(const Reason *reason) {
         g_autofree char *exit = reason->status != 0 ? exit_status_to_phrase((int64_t) reason->status) : NULL;
 
-        return g_strjoin(": ", PHRASE_JOB_FAILED, exit, NULL);
+        return g_strjoin(": ", "the job failed", exit, NULL);
 }
 
 static char *missing_beat(const Reason *reason, const char *end) {
         g_autofree char *limit = usec_to_duration(reason->limit);
 
         if (text_is_set(reason->subject))
-                return g_strconcat(PHRASE_NO_BEAT "for the run of ", reason->subject, end, NULL);
-        return g_strconcat(PHRASE_NO_BEAT "within ", limit, end, NULL);
+                return g_strconcat("no beat for the run of ", reason->subject, end, NULL);
+        return g_strconcat("no beat within ", limit, end, NULL);
 }
 
 /* Without a subject, it is about the node of the check. */
@@ -69,25 +68,25 @@ static char *uncounted(const Reason *reason) {
 static char *sentence_from_values(const Reason *reason) {
         switch (reason->kind) {
         case REASON_REDIRECTED:
-                return g_strconcat(PHRASE_REDIRECTED, reason->subject ?: "", PHRASE_ANY_PAGE, NULL);
+                return g_strconcat("redirected to ", reason->subject ?: "", ", where any page passes", NULL);
         case REASON_JOB_FAILED:
                 return failed_job(reason);
         case REASON_JOB_LATE:
         case REASON_SERVER_LATE:
                 return missing_beat(reason, "");
         case REASON_JOB_UNFINISHED:
-                return missing_beat(reason, PHRASE_JOB_RUNS);
+                return missing_beat(reason, "; the job has started, but has not finished");
         case REASON_JOB_TOO_LONG:
                 return missing_beat(reason, " after the start");
         case REASON_NODE_UNCOUNTED:
         case REASON_DISK_FAILING:
                 return uncounted(reason);
         case REASON_NODES_DISAGREE:
-                return g_strdup_printf(PHRASE_DISAGREE "%" G_GUINT64_FORMAT " up, %" G_GUINT64_FORMAT
-                                                       " down",
+                return g_strdup_printf("too few nodes agree: %" G_GUINT64_FORMAT " up, %" G_GUINT64_FORMAT
+                                       " down",
                                 reason->up, reason->down);
         default:
-                return g_strdup(reason_kind_to_phrase(reason->kind) ?: "");
+                return g_strdup(reason_kind_to_phrase(reason->kind) ?: reason->newer_kind ?: "");
         }
 }
 
@@ -96,8 +95,8 @@ static void append_quote(GString *sentence, const Reason *reason) {
                 g_string_append_printf(sentence, "%s%s", sentence->len > 0 ? ": " : "", reason->quote);
         else if (text_is_set(reason->body_age))
                 g_string_append_printf(sentence, "; body %s ago: %s", reason->body_age, reason->quote);
-        else if (sentence->len + strlen(PHRASE_EXCERPT) < DETAIL_MAX_BYTES)
-                g_string_append_printf(sentence, PHRASE_EXCERPT "%s", reason->quote);
+        else if (sentence->len + strlen("; body: ") < DETAIL_MAX_BYTES)
+                g_string_append_printf(sentence, "; body: %s", reason->quote);
 }
 
 char *reason_to_phrase(const Reason *reason) {
@@ -145,7 +144,7 @@ char *vote_to_phrase(const Reason *reason) {
 
         if (!reason->abstains)
                 return TAKE_PTR(sentence);
-        return g_strdup_printf("%" G_GUINT64_FORMAT PHRASE_ABSTAIN "%s%s%s", reason->votes,
+        return g_strdup_printf("%" G_GUINT64_FORMAT " abstain%s%s%s", reason->votes,
                         reason->votes == 1 ? "s" : "", *sentence ? ": " : "", sentence);
 }
 
@@ -180,7 +179,7 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
 
         switch (flag) {
         case NOTED_AGAIN:
-                return g_strdup(PHRASE_AGAIN);
+                return g_strdup("again");
         case NOTED_DOWN_IN_TOTAL:
                 return around("", full_span_text(note->span), " down in total");
         case NOTED_DUE_AFTER:
@@ -202,7 +201,7 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
         case NOTED_LONG_QUEUE:
                 return g_strdup("delayed by a long queue");
         case NOTED_UNCONFIRMED:
-                return g_strdup(PHRASE_UNCONFIRMED);
+                return g_strdup("not confirmed: the check is not observed now");
         case NOTED_CLOCKS_DISAGREE:
                 return g_strdup("the clocks of the nodes disagree");
         case NOTED_STILL_UNSTABLE:
@@ -212,7 +211,7 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
         case NOTED_OPEN_NOTE:
                 return g_strdup(subject);
         case NOTED_UP_SINCE_CLOSED:
-                return g_strdup(PHRASE_UP_SINCE_CLOSED);
+                return g_strdup("it has been enabled since, and is up");
         case NOTED_CERTIFICATE_CLOSED:
                 return g_strdup("the expiring certificate is no longer watched");
         case NOTED_REGISTRATION_CLOSED:
@@ -230,9 +229,9 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
         case NOTED_NO_RESULT:
                 return g_strdup("has no result yet");
         case NOTED_NOW_DOWN:
-                return g_strdup("now" PHRASE_COUNTS_AS_DOWN);
+                return g_strdup("now counts as down");
         case NOTED_STILL_DOWN:
-                return g_strdup("still" PHRASE_COUNTS_AS_DOWN);
+                return g_strdup("still counts as down");
         case NOTED_CA_CERTIFICATE:
                 if (note->flags & NOTED(NOTED_REDIRECT_TARGET))
                         return NULL;
@@ -273,10 +272,6 @@ const char *incident_kind_to_phrase(IncidentKind kind) {
         return (size_t) kind < G_N_ELEMENTS(phrases) ? phrases[kind] : NULL;
 }
 
-const char *no_such_method_to_phrase(void) {
-        return PHRASE_NO_SUCH_METHOD;
-}
-
 const char *skipped_to_phrase(void) {
-        return PHRASE_SKIPPED;
+        return "not sent: the service does not take this event";
 }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Makes the frozen texts from values: `detail`, `note`, and a few errors. The history stores them, and
- * LEVEL_MIN believes a reason only if it gives the same text, so they never change. The caller frees all
- * results that are not const. */
+/* Makes the texts for programs from values: `detail`, `note`, and a few errors. The caller frees all results
+ * that are not const.
+ *
+ * A node at LEVEL_MIN believes a reason only if it gives the same sentence, so these stay as they are for as
+ * long as that level is below 13. */
 
 #include "model/incident.h"
 #include "model/item-note.h"
@@ -37,5 +39,4 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag);
 
 /* The ID of an incident is its subject, this phrase, a hyphen and a number. */
 const char *incident_kind_to_phrase(IncidentKind kind);
-const char *no_such_method_to_phrase(void);
 const char *skipped_to_phrase(void); /* the answer if a service does not take the event */

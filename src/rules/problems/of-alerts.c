@@ -3,6 +3,7 @@
 
 #include "base/names.h"
 #include "base/text.h"
+#include "former/reasons.h"
 #include "model/answer-reason.h"
 #include "model/credential.h"
 #include "model/remedy.h"
@@ -67,10 +68,18 @@ static Problem *add(GPtrArray *problems, const AlertInfo *alert, ProblemKind kin
         return problem;
 }
 
+static Reason *failure_of(const AlertInfo *alert) {
+        const char *answer = alert_failure_reason(alert);
+        const bool is_mail = alert_kind(&alert->alert) == ALERT_SMTP;
+        _cleanup_(reason_freep) Reason *read =
+                        alert->reason ? nullptr : former_reason_of_answer(answer, is_mail);
+
+        return answer_reason(&alert->alert, answer, alert->reason ?: read);
+}
+
 /* An alert without a sender begins to fail with its first notification. Until then it is not due. */
 static void add_failing(const ClusterReading *reading, const AlertInfo *alert, GPtrArray *problems) {
-        _cleanup_(reason_freep) Reason *reason =
-                        answer_reason(&alert->alert, alert_failure_reason(alert), alert->reason);
+        _cleanup_(reason_freep) Reason *reason = failure_of(alert);
         Problem *problem = add(problems, alert, PROBLEM_ALERT_FAILING, SEVERITY_CRITICAL, "is failing",
                         reason->text);
 

@@ -2,12 +2,12 @@
 #include "problems/reasons.h"
 
 #include "base/text.h"
-#include "model/from-phrase.h"
 #include "model/remedy.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 
 static GPtrArray *reasons_of(const CheckInfo *check) {
-        return reasons_copy(check->reasons) ?: reasons_from_phrase(check->detail, check->check.type);
+        return reasons_or_text(check->reasons, check->detail);
 }
 
 char *check_votes_summary(const CheckInfo *check) {

@@ -5,7 +5,7 @@
 
 #include "base/limits.h"
 #include "base/list.h"
-#include "model/reason.h"
+#include "model/stored-reasons.h"
 
 typedef struct PackedVote {
         char *node_id;
@@ -80,7 +80,7 @@ PackedView *packed_view_new(const CheckView *view) {
         *packed = (PackedView){ .view = *view };
         packed->view.check_id = NULL;
         packed->view.votes = NULL;
-        packed->view.reasons = reasons_copy_within(view->reasons, REASONS_MAX_BYTES);
+        packed->view.reasons = reasons_fit(view->reasons, REASONS_MAX_BYTES);
         pack_text(&packed->view.detail, &end);
         pack_text(&packed->view.unstable_detail, &end);
         pack_text(&packed->view.dissent, &end);

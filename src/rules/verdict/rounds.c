@@ -201,8 +201,8 @@ static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, u
         return MIN(MIN(lead, longest), usec_sub(now_usec, verdict->led_since));
 }
 
-/* Such a reason changes no word of a message, and clients read its kind from the votes. In the records of a
- * mass outage it would cost a tenth more memory. */
+/* The values of such a reason change no word of a message, so it takes the short form of
+ * model/stored-reasons.h. */
 static bool only_labels_its_text(const Reason *reason) {
         if (reason_measures_time(reason)) /* the history needs the kind to recognize that cause */
                 return false;
@@ -240,7 +240,7 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, use
         transition->lead = transition->to == CHECK_DOWN ? time_to_confirm(verdict, votes, now_usec) : 0;
         transition->unknown_for = transition->from == CHECK_UNKNOWN ? unprobed_duration(votes, now_usec) : 0;
         transition->unconfirmed = transition->from == CHECK_DOWN ? time_since_failure(votes, now_usec) : 0;
-        transition_set_reasons(transition, reasons);
+        transition_set_reasons(transition, reasons, value_level(verdict->value));
         if (list_length(reasons) == 1 && only_labels_its_text(reasons->pdata[0]))
                 transition_drop_reasons(transition);
         if (transition->to == CHECK_DOWN)

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "former/reasons.h"
 #include "model/to-phrase.h"
 #include <errno.h>
 
@@ -176,7 +177,7 @@ static CheckView *view_from_votes(
         view->abstained = tally.abstained;
         view->erratic = check_votes_is_erratic(verdict, votes, now_usec);
         view->detail = reasons_to_phrase(reasons);
-        view->reasons = reasons_copy_within(reasons, REASONS_MAX_BYTES);
+        view->reasons = reasons_fit(reasons, REASONS_MAX_BYTES);
         view->unstable_detail = steadiness_detail(verdict, votes, now_usec);
         view->dissent = steadiness_dissent(verdict, votes, now_usec);
         view->unprobed_for = unprobed_duration(votes, now_usec);
@@ -224,7 +225,7 @@ CheckView *verdict_view(const Verdict *verdict, const char *check_id, bool with_
                 const CheckStatus *status = votes->status->object;
 
                 view->detail = g_strdup(status->detail);
-                view->reasons = reasons_copy(status->reasons);
+                view->reasons = stored_reasons_get(&check_status_type, status);
         }
         return view;
 }
@@ -281,6 +282,13 @@ uint64_t verdict_changed_views(
         return since;
 }
 
+static bool has_unknown_kind(const GPtrArray *reasons) {
+        FOREACH (const Reason, reason, reasons)
+                if (reason->newer_kind && !reason->text)
+                        return true;
+        return false;
+}
+
 void verdict_merge_view(Verdict *verdict, CheckView *view_consumed, usec_t now_usec) {
         _cleanup_(check_view_freep) CheckView *view = view_consumed;
         CheckVotes *votes;
@@ -292,6 +300,9 @@ void verdict_merge_view(Verdict *verdict, CheckView *view_consumed, usec_t now_u
         if (!votes || verdict->leading)
                 return;
 
+        if (has_unknown_kind(view->reasons)) /* the master's sentence says more than this node could */
+                g_clear_pointer(&view->reasons, g_ptr_array_unref);
+        former_reasons_read_summary(view->detail, votes->check->type, &view->reasons);
         (void) packed_view_free(votes->pushed);
         votes->pushed = packed_view_new(view);
         votes->pushed_at = now_usec;

@@ -347,7 +347,7 @@ void verdict_observe(Verdict *verdict, const char *node_id, Observation *observa
         /* A voter with another revision abstains. That answers the round, but is not a vote. */
         if (!counts(votes, observation) && observation->result != OBSERVATION_ABSTAINED)
                 return;
-        observation_settle_reason(observation, votes->check->type);
+        observation_settle_reason(observation);
         if (votes->phase == CHECK_PHASE_ROUND && observation->round == votes->round)
                 answer = observation_copy(observation);
         else

@@ -23,7 +23,7 @@ typedef struct CheckView {
         usec_t stale_for;
         usec_t unprobed_for; /* how long it has had no verdict; 0: it has one, or needs none */
         char *detail;        /* of the failing voters and of the abstaining ones, at most DETAIL_MAX_BYTES */
-        GPtrArray *reasons;  /* read them with reasons_of_detail() */
+        GPtrArray *reasons;  /* read them with reasons_or_text() */
         /* "12 of the last 40 probes failed: status 502", while a majority finds it unstable */
         char *unstable_detail;
         /* "bravo: connection refused": the voters that keep failing while it is up and has no mark */

@@ -35,7 +35,8 @@ typedef enum CodecFlags {
         /* For a new object: a missing boolean gets its default (Field.standard). */
         CODEC_NEW = 1 << 3,
         CODEC_BLANK_SECRETS = 1 << 4, /* writes a secret that is "" and not NULL */
-        CODEC_WITH_ZONES = 1 << 5     /* writes a schedule as calendar_with_zone() does */
+        CODEC_WITH_ZONES = 1 << 5,    /* writes a schedule as calendar_with_zone() does */
+        CODEC_RECORD = 1 << 6         /* writes reasons in the forms of model/stored-reasons.h */
 } CodecFlags;
 
 /* Canonical: fields in the order of the table, empty ones left out unless FIELD_KEEP_EMPTY, no white space.

@@ -3,6 +3,7 @@
 /* Objects -> JSON. Written by hand rather than through json-glib's tree: this is on the path of every ping.
  */
 
+#include "model/stored-reasons.h"
 #include "wire/codec.h"
 
 #include <assert.h>
@@ -240,6 +241,7 @@ static bool keeps_empty(const ObjectType *type, const Field *field, const void *
 
 void codec_encode_as(const ObjectType *type, const void *object, unsigned flags, GString *s) {
         const bool is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN;
+        const void *omitted = flags & CODEC_RECORD ? stored_reasons_omitted(type, object) : nullptr;
 
         assert(type);
         assert(object);
@@ -249,6 +251,8 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
+                if (FIELD_AT(const void, field, object) == omitted)
+                        continue;
                 if (flags & CODEC_PEOPLE && field->flags & FIELD_SETTINGS) {
                         codec_append_settings(s, *FIELD_AT(GPtrArray *const, field, object));
                         continue;

@@ -2,7 +2,7 @@
 #pragma once
 
 /* The note of an item, for a reader who has not read the manual. Only the default texts use these words.
- * Templates and programs get the frozen sentence (model/item-note.h). */
+ * Templates and programs get the sentence (model/item-note.h). */
 
 #include "model/item-note.h"
 

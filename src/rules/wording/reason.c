@@ -42,7 +42,7 @@ static char *uncounted_text(const Reason *reason) {
                         reason->down > 1 ? "are" : "is");
 }
 
-/* NULL: the frozen sentence is plain enough. In a message, "this node" could be any of them. */
+/* NULL: the sentence for programs is plain enough. In a message, "this node" could be any of them. */
 static char *plain_text(const Reason *reason) {
         const char *who = reason->votes > 1 ? "each" : "the node";
 

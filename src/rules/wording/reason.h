@@ -2,9 +2,9 @@
 #pragma once
 
 /* The reasons of a check, for a reader who has not read the manual. Only the default texts use these words.
- * Templates get the frozen sentence (model/to-phrase.h):
+ * Templates get the sentence for programs (model/to-phrase.h):
  *
- *   frozen                     default text
+ *   for programs               default text
  *   "3 abstain: no route"      "3 monitoring nodes cannot probe it: no route"
  *   "no beat within 25h0m0s"   "the job has not reported within 25 h"
  */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "former/reasons.h"
 #include "model/item-note.h"
 #include "model/kinds.h"
 #include "model/reason.h"
@@ -82,8 +83,9 @@ Notice *sample_event(CheckKind kind, NoticeEvent event, const char *node_id, use
         } else if (event == NOTICE_EXPIRING || event == NOTICE_RENEWED)
                 item->until = when + (event == NOTICE_EXPIRING ? 14 : 90) * USEC_PER_DAY;
         else if (event == NOTICE_UNSTABLE) {
-                g_free(item->transition->detail);
-                item->transition->detail = sample_detail(kind, event);
+                g_autofree char *detail = sample_detail(kind, event);
+
+                transition_set_text(item->transition, detail, LEVEL_OWN);
                 item_note_add_with(item, NOTED_CONFIRMED_BY, &(ItemNote){ .subject = "alpha, bravo" });
         }
         return notice;
@@ -252,6 +254,7 @@ int sample_notice_from_json(const char *text, size_t n, int event, Notice **ret,
                 add_item(*ret, sample->gathered->pdata[i], event);
         if (!(*ret)->items)
                 add_item(*ret, sample, event);
+        former_reasons_read(&notice_type, *ret); /* the variables of a template have only sentences */
         (void) object_free(&sample_type, sample);
         return 0;
 }

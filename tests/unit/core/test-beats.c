@@ -257,14 +257,6 @@ static void test_long_output_keeps_the_exit_status(void) {
         g_assert_cmpuint(strlen(text), ==, BEAT_REASON_MAX_BYTES);
 }
 
-/* An older master copies the fields that it does not know to the next beat. */
-static void test_exit_status_of_an_earlier_beat(void) {
-        g_autofree char *text = beat_failure_text(&(Beat){
-                        .number = 6, .exit_number = 5, .exit_status = 137, .message = (char *) "new" });
-
-        g_assert_cmpstr(text, ==, "new");
-}
-
 static void test_still_running(void) {
         begin(EVERY);
         report(1, SUCCESS);
@@ -607,7 +599,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/exit-status-and-output", test_exit_status_and_output);
         g_test_add_func("/core/beats/long-output-keeps-the-exit-status",
                         test_long_output_keeps_the_exit_status);
-        g_test_add_func("/core/beats/exit-status-of-an-earlier-beat", test_exit_status_of_an_earlier_beat);
         g_test_add_func("/core/beats/schedule", test_schedule);
         g_test_add_func("/core/beats/early-beat", test_early_beat);
         g_test_add_func("/core/beats/max-runtime", test_max_runtime);

@@ -5,8 +5,8 @@
 #include "display/history-text.h"
 #include "display/why.h"
 #include "display/words.h"
+#include "former/screen-text.h"
 #include "model/findings.h"
-#include "model/from-phrase.h"
 #include "problems/headline.h"
 #include "problems/query.h"
 

@@ -10,4 +10,5 @@ unit_tests += [
         ['former-mark', files('test-mark.c'), shell_dep],
         ['former-members', files('test-members.c'), pure_dep],
         ['former-presets', files('test-presets.c'), pure_dep],
+        ['former-reasons', files('test-reasons.c'), pure_dep],
 ]

@@ -2,17 +2,17 @@
 
 /* The texts are those of 1.0.0. */
 
-#include "model/from-phrase.h"
+#include "model/incident.h"
 
 static void test_released_texts(void) {
-        g_assert_cmpint(incident_kind_from_phrase("web-certificate-3"), ==, INCIDENT_CERTIFICATE);
-        g_assert_cmpint(incident_kind_from_phrase("ops-failing-1"), ==, INCIDENT_ALERT);
-        g_assert_cmpint(incident_kind_from_phrase("web-unprobed-12"), ==, INCIDENT_UNPROBED);
+        g_assert_cmpint(incident_kind_of_id("web-certificate-3"), ==, INCIDENT_CERTIFICATE);
+        g_assert_cmpint(incident_kind_of_id("ops-failing-1"), ==, INCIDENT_ALERT);
+        g_assert_cmpint(incident_kind_of_id("web-unprobed-12"), ==, INCIDENT_UNPROBED);
 }
 
 static void test_names_are_no_phrases(void) {
-        g_assert_cmpint(incident_kind_from_phrase("our-certificate-shop-3"), ==, INCIDENT_OUTAGE);
-        g_assert_cmpint(incident_kind_from_phrase("web"), ==, INCIDENT_OUTAGE);
+        g_assert_cmpint(incident_kind_of_id("our-certificate-shop-3"), ==, INCIDENT_OUTAGE);
+        g_assert_cmpint(incident_kind_of_id("web"), ==, INCIDENT_OUTAGE);
 }
 
 int main(int argc, char **argv) {

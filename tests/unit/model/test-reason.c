@@ -4,10 +4,11 @@
 
 #include "base/limits.h"
 #include "model/beat.h"
-#include "model/from-phrase.h"
 #include "model/history.h"
 #include "model/incident.h"
+#include "model/observation.h"
 #include "model/status-note.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 
@@ -85,46 +86,6 @@ static void test_newer_kind(void) {
         g_assert_cmpstr(again, ==, "{\"kind\":\"on-fire\",\"fault\":\"weather\",\"text\":\"hot\"}");
 }
 
-static void test_older_sentences(void) {
-        static const struct {
-                const char *detail;
-                CheckKind check;
-                ReasonKind kind;
-        } cases[] = {
-                { "status 503 Service Unavailable; body: a; body: b", CHECK_HTTP, REASON_HTTP_STATUS },
-                { "status 503", CHECK_EXEC, REASON_OTHER },
-                { "redirected to https://b, where any page passes", CHECK_HTTP, REASON_REDIRECTED },
-                { "the job failed: the last run is unknown", CHECK_BEAT, REASON_JOB_FAILED },
-                { "1 abstains: the last run is unknown: why", CHECK_BEAT, REASON_RUN_UNKNOWN },
-                { "12 abstain: this node's resolver fails", CHECK_TCP, REASON_RESOLVER_FAILS },
-                { "1 abstain: no route from this node", CHECK_TCP, REASON_OTHER },
-                { "too few nodes agree: 1 up, 1 down; timeout", CHECK_TCP, REASON_NODES_DISAGREE },
-                { "node does not count: disk full or failing", CHECK_NODE, REASON_DISK_FAILING },
-                { "node does not count: two hosts use one identity", CHECK_NODE, REASON_NODE_UNCOUNTED },
-                { "node reboots repeatedly", CHECK_NODE, REASON_NODE_REBOOTS },
-                { "node does not respond", CHECK_NODE, REASON_NODE_SILENT },
-        };
-
-        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                g_autoptr(GPtrArray) reasons = reasons_from_phrase(cases[i].detail, cases[i].check);
-
-                g_assert_nonnull(reasons_find(reasons, cases[i].kind));
-                assert_summary(reasons, cases[i].detail);
-        }
-}
-
-static void test_stale_reasons_do_not_count(void) {
-        g_autoptr(GPtrArray) stored = NULL, same = NULL, other = NULL;
-
-        (void) reasons_add(&stored, &(Reason){ .kind = REASON_TIMEOUT, .text = "timeout" });
-        same = reasons_of_detail(stored, "timeout", CHECK_HTTP);
-        g_assert_nonnull(reasons_find(same, REASON_TIMEOUT));
-        other = reasons_of_detail(stored, "status 500", CHECK_HTTP);
-        g_assert_null(reasons_find(other, REASON_TIMEOUT));
-        assert_summary(other, "status 500");
-        g_assert_null(reasons_of_detail(stored, NULL, CHECK_HTTP));
-}
-
 static size_t encoded_size(const ObjectType *type, const void *object) {
         g_autofree char *json = codec_encode_text(type, object);
 
@@ -141,7 +102,7 @@ static GPtrArray *largest_reasons(size_t max_bytes) {
 
                 (void) reasons_add(&reasons,
                                 &(Reason){ .kind = REASON_JOB_FAILED, .status = INT64_MAX, .quote = quote });
-                largest = reasons_copy_within(reasons, max_bytes);
+                largest = reasons_size(reasons) <= max_bytes ? reasons_copy(reasons) : NULL;
         }
         return largest;
 }
@@ -167,9 +128,90 @@ static void test_long_reasons_leave_the_sentence(void) {
         g_autoptr(GPtrArray) reasons = NULL;
 
         (void) reasons_add(&reasons, &(Reason){ .text = text });
-        transition_set_reasons(transition, reasons);
+        transition_set_reasons(transition, reasons, LEVEL_2_0);
         g_assert_null(transition->reasons);
         g_assert_cmpuint(strlen(transition->detail), ==, DETAIL_MAX_BYTES);
+}
+
+static void test_condensed_reason(void) {
+        g_autofree char *output = g_strnfill(DETAIL_MAX_BYTES, '"'), *sentence = nullptr;
+        g_autoptr(GPtrArray) reasons = nullptr, fitting = nullptr;
+        const Reason *kept;
+
+        (void) reasons_add(&reasons, &(Reason){ .kind = REASON_JOB_FAILED,
+                                                     .status = 3,
+                                                     .quote = output,
+                                                     .subject = output,
+                                                     .hint = output });
+        fitting = reasons_fit(reasons, REASONS_MAX_BYTES);
+        kept = fitting->pdata[0];
+        sentence = reasons_to_phrase(reasons);
+        assert_summary(fitting, sentence);
+        g_assert_cmpint(kept->kind, ==, REASON_JOB_FAILED);
+        g_assert_cmpuint(kept->status, ==, 3);
+        g_assert_cmpuint(strlen(kept->text) + strlen(kept->quote), ==, DETAIL_MAX_BYTES);
+        g_assert_null(kept->subject);
+        g_assert_null(kept->hint);
+}
+
+static void test_condensed_summary(void) {
+        static const struct {
+                Reason first, second;
+                ReasonKind kind;
+        } cases[] = {
+                { { .text = "a", .votes = 2 }, { REASON_TIMEOUT, .text = "b", .votes = 1 }, REASON_TIMEOUT },
+                { { REASON_TOO_SLOW, .text = "a", .votes = 2 }, { .text = "b", .votes = 1 }, REASON_OTHER },
+                { { REASON_TOO_SLOW, .text = "a", .votes = 2 },
+                                { REASON_STALLED, .votes = 1, .abstains = true }, REASON_TOO_SLOW },
+                { { REASON_NO_ROUTE, .votes = 2, .abstains = true },
+                                { REASON_STALLED, .votes = 1, .abstains = true }, REASON_NO_ROUTE },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autoptr(GPtrArray) reasons = nullptr, fitting = nullptr;
+                g_autofree char *sentence = nullptr;
+
+                (void) reasons_add(&reasons, &cases[i].first);
+                (void) reasons_add(&reasons, &cases[i].second);
+                sentence = reasons_to_phrase(reasons);
+                fitting = reasons_fit(reasons, /* max_bytes= */ 10);
+                assert_summary(fitting, sentence);
+                g_assert_cmpuint(fitting->len, ==, 1);
+                g_assert_nonnull(reasons_find(fitting, cases[i].kind));
+        }
+}
+
+/* Consumes the reason. */
+static Observation *settled_vote(const char *detail, Reason *reason) {
+        Observation *vote = observation_copy(
+                        &(Observation){ .result = OBSERVATION_FAILED, .detail = (char *) detail });
+
+        vote->reason = reason;
+        observation_settle_reason(vote);
+        return vote;
+}
+
+static void test_vote_in_other_words(void) {
+        _cleanup_(observation_freep) Observation *vote = settled_vote("the job ended with 3",
+                        reason_copy(&(Reason){ .kind = REASON_JOB_FAILED, .status = 3, .votes = 9 }));
+
+        g_assert_true(reason_equal(vote->reason, &(Reason){ .kind = REASON_JOB_FAILED, .status = 3 }));
+        g_assert_cmpstr(vote->detail, ==, "the job failed: exit status 3");
+}
+
+static void test_vote_of_an_unknown_kind(void) {
+        _cleanup_(observation_freep) Observation *vote = settled_vote(
+                        "the rack is on fire", reason_copy(&(Reason){ .newer_kind = "on-fire" }));
+
+        assert_phrase(vote->reason, "the rack is on fire");
+        g_assert_cmpstr(vote->detail, ==, "the rack is on fire");
+}
+
+static void test_vote_is_not_parsed(void) {
+        _cleanup_(observation_freep) Observation *vote =
+                        settled_vote("status 503; body: a", /* reason= */ nullptr);
+
+        g_assert_true(reason_equal(vote->reason, &(Reason){ .text = "status 503; body: a" }));
 }
 
 int main(int argc, char **argv) {
@@ -179,10 +221,13 @@ int main(int argc, char **argv) {
         g_test_add_func("/model/reason/one-short-line", test_sentence_is_one_short_line);
         g_test_add_func("/model/reason/fault", test_fault);
         g_test_add_func("/model/reason/newer-kind", test_newer_kind);
-        g_test_add_func("/model/reason/older-sentences", test_older_sentences);
-        g_test_add_func("/model/reason/stale", test_stale_reasons_do_not_count);
         g_test_add_func("/model/reason/size-is-an-upper-bound", test_size_is_an_upper_bound);
         g_test_add_func("/model/reason/late-down-does-not-grow", test_late_down_does_not_grow);
         g_test_add_func("/model/reason/long-reasons", test_long_reasons_leave_the_sentence);
+        g_test_add_func("/model/reason/condensed-reason", test_condensed_reason);
+        g_test_add_func("/model/reason/condensed-summary", test_condensed_summary);
+        g_test_add_func("/model/reason/vote-in-other-words", test_vote_in_other_words);
+        g_test_add_func("/model/reason/vote-of-an-unknown-kind", test_vote_of_an_unknown_kind);
+        g_test_add_func("/model/reason/vote-is-not-parsed", test_vote_is_not_parsed);
         return g_test_run();
 }

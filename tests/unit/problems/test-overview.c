@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "former/sentences.h"
 #include "model/answer-reason.h"
 #include "model/reason.h"
 #include "model/remedy.h"
@@ -76,7 +77,16 @@ static void world_done(World *w) {
         (void) overview_free(w->overview);
 }
 
+/* The daemon shows a stored answer with the reason that it has recovered. */
+static void read_answer(const AlertInfo *alert, const char *answer, Reason **reason) {
+        if (answer && !*reason)
+                *reason = reason_from_answer(answer, alert_kind(&alert->alert) == ALERT_SMTP);
+}
+
 static void read_world(World *w) {
+        FOREACH (AlertInfo, alert, w->alerts)
+                if (alert->failed_test)
+                        read_answer(alert, alert->failed_test->answer, &alert->failed_test->reason);
         (void) overview_free(w->overview);
         w->overview = overview_of(&(ClusterReading){ NOW, w->node, w->peers, w->alerts, w->checks });
 }
@@ -359,7 +369,8 @@ static void test_refusal_of_a_room(void) {
                                 &(Setting){ .name = (char *) cases[i].destination,
                                                 .value = (char *) "1",
                                                 .is_public = true });
-                reason = answer_reason(&chat->alert, cases[i].answer, /* reason= */ NULL);
+                read_answer(chat, cases[i].answer, &chat->reason);
+                reason = answer_reason(&chat->alert, cases[i].answer, chat->reason);
                 g_assert_cmpstr(reason->field, ==, cases[i].field);
         }
 }

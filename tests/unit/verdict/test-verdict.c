@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "model/from-phrase.h"
+#include "former/sentences.h"
 #include "model/to-phrase.h"
 #include "sim.h"
 

@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "base/limits.h"
+#include "former/reasons.h"
 #include "model/item-note.h"
 #include "wire/codec.h"
 #include "wording/message.h"
@@ -131,6 +132,7 @@ static void test_gathered_line_keeps_the_end_of_a_log(void) {
         failure->check->name = g_strdup("the nightly backup of the database");
         g_free(failure->detail);
         failure->detail = g_strdup_printf("the job failed: …%0153d no space left", 0);
+        former_reasons_read(&notice_type, notice);
         message = mail_of(notice, NULL);
         g_assert_nonnull(strstr(message->body, "the job failed: …00"));
         g_assert_nonnull(strstr(message->body, "00 no space left ("));

@@ -41,7 +41,7 @@ static Notice *shared(unsigned n, int digits) {
 
                 g_free(transition->check->name);
                 transition->check->name = g_strdup_printf("%0*u", digits, i);
-                transition_set_reasons(transition, /* reasons= */ NULL);
+                transition_set_reasons(transition, /* reasons= */ NULL, LEVEL_OWN);
                 g_free(transition->detail);
                 transition->detail = g_strdup_printf(
                                 "reason number %u, which is long enough to fill a good part of a line", i);

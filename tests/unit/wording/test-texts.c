@@ -2,6 +2,7 @@
 /* The variants of the default texts. docs/notification-rules.md has the usual text of each event, and a test
  * compares it. */
 #include "../../time-zones.h"
+#include "former/reasons.h"
 #include "model/item-note.h"
 #include "model/reason.h"
 #include "wording/message-zone.h"
@@ -21,6 +22,7 @@ static NoticeItem *begin(CheckKind kind, NoticeEvent event, const char *detail) 
         item = notice->items->pdata[0];
         g_free(item->transition->detail);
         item->transition->detail = g_strdup(detail);
+        former_reasons_read(&notice_type, notice); /* as if 2.0.0 had stored that sentence */
         return item;
 }
 
@@ -29,7 +31,7 @@ static NoticeItem *begin_with(CheckKind kind, NoticeEvent event, const Reason *r
         g_autoptr(GPtrArray) reasons = NULL;
 
         (void) reasons_add(&reasons, reason);
-        transition_set_reasons(item->transition, reasons);
+        transition_set_reasons(item->transition, reasons, LEVEL_OWN);
         return item;
 }
 
@@ -113,7 +115,7 @@ static void test_abstentions(void) {
 
         (void) reasons_add(&reasons, &(Reason){ .text = "timeout", .votes = 2 });
         (void) reasons_add(&reasons, &(Reason){ .text = "no route", .votes = 1, .abstains = true });
-        transition_set_reasons(begin(CHECK_TCP, NOTICE_DOWN, "")->transition, reasons);
+        transition_set_reasons(begin(CHECK_TCP, NOTICE_DOWN, "")->transition, reasons, LEVEL_OWN);
         assert_first_line("timeout; 1 monitoring node cannot probe it: no route");
         (void) begin_with(CHECK_TCP, NOTICE_CANNOT_PROBE,
                         &(Reason){ .kind = REASON_RESOLVER_FAILS, .votes = 3, .abstains = true });
@@ -181,6 +183,7 @@ static void test_notes(void) {
         item->noted->flags |= NOTED(_NOTE_FLAG_MAX); /* of a newer version */
         assert_chat_has(note);
         item->noted = item_note_free(item->noted); /* a stored item may have only the sentence */
+        former_reasons_read(&notice_type, notice);
         assert_chat_has(note);
         assert_chat_has("\nlast seen down by ");
 
@@ -199,6 +202,7 @@ static void test_bad_news_is_not_green(void) {
 
         assert_chat_has("🟢 PROBED AGAIN database\nit is up; ");
         item->note = g_strdup("now counts as down");
+        former_reasons_read(&notice_type, notice);
         assert_chat_has("🔴 PROBED AGAIN database\nit is down, and needs attention; ");
         (void) notice_add_item(
                         notice, NOTICE_RECOVERED, sample_transition(CHECK_HTTP, NOTICE_RECOVERED, "n", NOW));
@@ -217,6 +221,7 @@ static void test_advice_fits_the_cause(void) {
         (void) begin(CHECK_NODE, NOTICE_DOWN, "node does not respond");
         assert_chat_has("; check this node's host and its network\n");
         begin(CHECK_TLS, NOTICE_EXPIRING, "")->note = g_strdup("CA certificate \"Root\"");
+        former_reasons_read(&notice_type, notice);
         assert_chat_has("\nswitch to a newer certificate chain");
 }
 
@@ -251,7 +256,7 @@ static void add_blind_check(const Reason *reason) {
         g_autoptr(GPtrArray) reasons = NULL;
 
         (void) reasons_add(&reasons, reason);
-        transition_set_reasons(transition, reasons);
+        transition_set_reasons(transition, reasons, LEVEL_OWN);
         (void) notice_add_item(notice, NOTICE_CANNOT_PROBE, transition);
 }
 

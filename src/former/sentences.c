@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "model/from-phrase.h"
+#include "former/sentences.h"
 
 #include <string.h>
 
 #include "base/text.h"
-#include "model/findings.h"
-#include "model/phrases.h"
-#include "model/to-phrase.h"
+#include "former/phrases.h"
+#include "model/item-note.h"
 
 static const char *after(const char *text, const char *prefix) {
         return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
@@ -31,14 +30,21 @@ static ReasonKind kind_of_job(const char *detail) {
 }
 
 static ReasonKind kind_of_probe(const char *detail, CheckKind kind) {
-        static const ReasonKind own_trouble[] = { REASON_NO_INTERNET, REASON_NO_ROUTE, REASON_RESOLVER_FAILS,
-                REASON_RESOLVER_SLOW, REASON_RESOLVER_DENIES, REASON_OVERLOADED, REASON_STALLED };
+        static const char *const own_trouble[] = {
+                [REASON_NO_INTERNET] = PHRASE_NO_INTERNET,
+                [REASON_NO_ROUTE] = PHRASE_NO_ROUTE,
+                [REASON_RESOLVER_FAILS] = PHRASE_RESOLVER_FAILS,
+                [REASON_RESOLVER_SLOW] = PHRASE_RESOLVER_SLOW,
+                [REASON_RESOLVER_DENIES] = PHRASE_RESOLVER_DENIES,
+                [REASON_OVERLOADED] = PHRASE_OVERLOADED,
+                [REASON_STALLED] = PHRASE_STALLED,
+        };
 
         if (kind == CHECK_HTTP && after(detail, PHRASE_HTTP_STATUS))
                 return REASON_HTTP_STATUS;
         for (size_t i = 0; i < G_N_ELEMENTS(own_trouble); i++)
-                if (after(detail, reason_kind_to_phrase(own_trouble[i])))
-                        return own_trouble[i];
+                if (own_trouble[i] && after(detail, own_trouble[i]))
+                        return (ReasonKind) i;
         return REASON_OTHER;
 }
 
@@ -53,17 +59,6 @@ static ReasonKind kind_of(const char *detail, CheckKind kind) {
                                                       : kind_of_probe(detail, kind);
 
         return found == REASON_OTHER && tells_of_disagreement(detail) ? REASON_NODES_DISAGREE : found;
-}
-
-/* "redirected to https://login.example.org, where any page passes" */
-static void read_redirect(Reason *reason) {
-        const char *origin = after(reason->text, PHRASE_REDIRECTED);
-        const char *end = origin ? strstr(origin, PHRASE_ANY_PAGE) : NULL;
-
-        if (!end)
-                return;
-        reason->kind = REASON_REDIRECTED;
-        reason->subject = g_strndup(origin, (size_t) (end - origin));
 }
 
 /* Moves what follows the separator from the text to the quote. */
@@ -86,8 +81,6 @@ Reason *reason_from_phrase(const char *detail, CheckKind kind) {
         reason->kind = kind_of(reason->text, kind);
         if (reason->kind == REASON_JOB_FAILED)
                 (void) read_quote(reason, ": ");
-        if (kind == CHECK_HTTP)
-                read_redirect(reason);
         return reason;
 }
 
@@ -118,65 +111,16 @@ GPtrArray *reasons_from_phrase(const char *detail, CheckKind kind) {
         return reasons;
 }
 
-GPtrArray *reasons_of_detail(const GPtrArray *reasons, const char *detail, CheckKind kind) {
-        g_autofree char *made = reasons_to_phrase(reasons);
+CheckKind check_kind_from_phrase(const char *detail) {
+        const char *status = after(detail, PHRASE_HTTP_STATUS);
 
-        return g_str_equal(made, detail ?: "") ? reasons_copy(reasons) : reasons_from_phrase(detail, kind);
-}
-
-/* ---- for screens ---- */
-
-static bool names_limit(const char *detail) {
-        static const char *const starts[] = { PHRASE_NO_BEAT, "timeout after ", "TLS: timeout after ",
-                "STARTTLS: timeout after ", "too slow: " };
-
-        for (size_t i = 0; i < G_N_ELEMENTS(starts); i++)
-                if (after(detail, starts[i]))
-                        return true;
-        return false;
-}
-
-char *screen_text_from_phrase(const char *detail) {
-        const char *quote;
-        GString *text;
-
-        if (!detail || !names_limit(detail))
-                return g_strdup(detail ?: "");
-        quote = strstr(detail, PHRASE_EXCERPT) ?: strchr(detail, '\0');
-        text = g_string_new_len(detail, quote - detail);
-        (void) g_string_replace(text, "h0m0s", "h", /* limit= */ 0);
-        (void) g_string_replace(text, "m0s", "m", /* limit= */ 0);
-        return g_string_free(g_string_append(text, quote), /* free_segment= */ FALSE);
-}
-
-static void add_cause(GPtrArray *causes, const char *cause) {
-        if (*cause && !g_ptr_array_find_with_equal_func(causes, cause, g_str_equal, /* index_= */ NULL))
-                g_ptr_array_add(causes, g_strdup(cause));
-}
-
-/* A report has its newest finding first. */
-static void add_causes(GPtrArray *causes, const char *detail) {
-        g_autofree char *text = screen_text_from_phrase(detail);
-        g_autofree char *start = g_strconcat(reason_kind_to_phrase(REASON_SERVER_FINDINGS), ": ", NULL);
-        g_autoptr(GPtrArray) findings = findings_parse(after(text, start));
-        const bool is_cut = findings_are_cut(findings);
-
-        if (findings->len == 0)
-                add_cause(causes, text);
-        for (unsigned i = findings->len - is_cut; i > 0; i--)
-                add_cause(causes, ((const ListedFinding *) findings->pdata[i - 1])->text);
-        if (is_cut)
-                add_cause(causes, "more findings");
-}
-
-char **causes_from_phrases(const char *first, char *const *later) {
-        GPtrArray *causes = g_ptr_array_new();
-
-        add_causes(causes, first);
-        for (; later && *later; later++)
-                add_causes(causes, *later);
-        g_ptr_array_add(causes, NULL);
-        return (char **) g_ptr_array_free(causes, /* free_seg= */ FALSE);
+        if (after(detail, PHRASE_JOB_FAILED))
+                return CHECK_BEAT;
+        if (after(detail, PHRASE_NODE_SILENT) || after(detail, PHRASE_NODE_UNCOUNTED) ||
+                        after(detail, PHRASE_NODE_REBOOTS))
+                return CHECK_NODE;
+        return (status && g_ascii_isdigit(*status)) || strstr(detail, PHRASE_EXCERPT) ? CHECK_HTTP
+                                                                                      : CHECK_TCP;
 }
 
 /* ---- answers of senders ---- */
@@ -223,6 +167,10 @@ static const Reason *find_answer(const AnswerPhrase *table, const char *answer) 
         return NULL;
 }
 
+bool answer_is_of_webhook(const char *answer) {
+        return after(answer, PHRASE_HTTP_STATUS);
+}
+
 Reason *reason_from_answer(const char *answer, bool is_mail) {
         const Reason *found = find_answer(is_mail ? mail_answers : webhook_answers, answer)
                                               ?: find_answer(connection_answers, answer);
@@ -249,16 +197,4 @@ uint64_t note_flags_from_phrase(const NoticeItem *item) {
                 return NOTED(NOTED_UP_SINCE_CLOSED);
         return (after(note, PHRASE_AGAIN) ? NOTED(NOTED_AGAIN) : 0) |
                (strstr(note, PHRASE_UNCONFIRMED) ? NOTED(NOTED_UNCONFIRMED) : 0);
-}
-
-/* ---- IDs ---- */
-
-IncidentKind incident_kind_from_phrase(const char *incident_id) {
-        const char *number = strrchr(incident_id, '-') ?: incident_id;
-        g_autofree char *stem = g_strndup(incident_id, (size_t) (number - incident_id));
-
-        for (IncidentKind kind = INCIDENT_OUTAGE + 1; incident_kind_to_phrase(kind); kind++)
-                if (g_str_has_suffix(stem, incident_kind_to_phrase(kind)))
-                        return kind;
-        return INCIDENT_OUTAGE;
 }
