@@ -56,3 +56,30 @@ test(
         depends: [quptimed, quctl, formats],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
+
+other_words = executable(
+        'quptimed-other-words',
+        ['other-words.c', meson.project_source_root() / 'src/quptimed.c'],
+        dependencies: shell_dep,
+        link_args: ['-Wl,--wrap=reason_to_phrase', '-Wl,--wrap=reasons_to_phrase'],
+)
+test(
+        'reasons',
+        python,
+        args: ['-B', files('test_reasons.py'), 'test_a_master_with_other_words', 'test_a_follower_with_other_words'],
+        suite: ['integration'] + build_suites.get('versions', []),
+        protocol: 'tap',
+        timeout: 300,
+        depends: [quptimed, quctl, other_words],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+test(
+        'reasons-mixed',
+        python,
+        args: ['-B', files('test_reasons.py'), 'test_a_master_of_the_last_release', 'test_a_follower_of_the_last_release'],
+        suite: 'release',
+        protocol: 'tap',
+        timeout: 1800,
+        depends: [quptimed, quctl],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)

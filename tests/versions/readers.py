@@ -45,6 +45,14 @@ FUNCTIONS = {
         "test_the_old_layout_is_converted"),
     "mark": Mutant("mark.c", "access(old, F_OK) < 0", "true", "test_the_old_mark_reveals_a_restored_database"),
     "stale_members": Mutant("members.c", "if (g_strcmp0(stand_in, found) == 0)", "", RECORDS),
+    "answers_of_senders": Mutant(
+        "reasons.c", "read_recipient(recipient);", ";", "test_facts_that_only_a_sentence_has"),
+    "marks_of_beats": Mutant("reasons.c", "read_beat(object);", ";", "test_a_beat_without_marks"),
+    "sentences": Mutant("sentences.c", "if (strstr(answer, table->phrase))", "if (false)",
+                        "test_facts_that_only_a_sentence_has"),
+    "findings_in_the_history": Mutant(
+        "screen-text.c", "g_str_has_prefix(text, PHRASE_SERVER_FINDINGS)", "false",
+        "test_the_findings_in_a_sentence_of_the_history"),
     "presets_of_alerts": Mutant("presets.c", "if (current == alert->preset)", "", PRESETS),
 }
 # Each row of these tables is a reader, and its mutant lacks that row.

@@ -309,6 +309,33 @@ def test_the_server_and_the_job_of_format_11():
     server_and_job_open(FORMAT11)
 
 
+def decoded_records(release):
+    with tempfile.TemporaryDirectory() as place:
+        load(release / "register.sql", f"{place}/register.db")
+        return list(map(json.loads, subprocess.check_output([DECODER, f"{place}/register.db"]).splitlines()))
+
+
+def test_facts_that_only_a_sentence_has():
+    failed = [recipient for record in decoded_records(FORMAT3) for recipient in record.get("recipients", [])
+              if "refused" in recipient.get("answer", "")]
+    assert {recipient.get("reason", {}).get("kind") for recipient in failed} == {"connection-refused"}, failed
+
+
+def test_a_beat_without_marks():
+    beats = [record for record in decoded_records(FORMAT3) if "check_id" in record and "number" in record]
+    assert [(beat["number"], beat.get("details_number")) for beat in beats] == [(1, 1)], beats
+
+
+def test_the_findings_in_a_sentence_of_the_history():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT6, node)
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        causes = [row["causes"] for row in output(node, "history", "server", "--since", "2026-12-31") if row["check"]]
+        assert ["/var is over 90 % full", "logrotate.service: exit status 2"] in causes, causes
+
+
 def answers_as_recorded(release, node):
     for query, answer in map(json.loads, (release / "answers.txt").read_text().splitlines()):
         rows = output(node, *query)

@@ -66,6 +66,17 @@ def with_todays_preset(body):
     return json.dumps(record)
 
 
+def with_recovered_facts(body):
+    """What src/former/reasons.c adds to these records."""
+    record = json.loads(body)
+    if "check_id" in record and "number" in record:
+        record["details_number"] = record["number"]
+    for recipient in record.get("recipients", []):
+        if recipient.get("answer", "").startswith("connection refused"):
+            recipient["reason"] = {"kind": "connection-refused", "fault": "service"}
+    return json.dumps(record)
+
+
 def test_a_database_of_format_1():
     def canonical(bodies):
         return sorted(json.dumps(json.loads(body), sort_keys=True) for body in bodies)
@@ -74,7 +85,8 @@ def test_a_database_of_format_1():
         path = f"{directory}/old.db"
         with contextlib.closing(sqlite3.connect(path)) as db:
             db.executescript((HERE / "all-records.sql").read_text())
-            stored = [with_todays_preset(body) for body, in db.execute("SELECT body FROM accepted")]
+            stored = [with_recovered_facts(with_todays_preset(body))
+                      for body, in db.execute("SELECT body FROM accepted")]
         loaded = subprocess.run([FORMATS, path], check=True, stdout=subprocess.PIPE).stdout.splitlines()
     assert canonical(loaded) == canonical(stored) != []
 

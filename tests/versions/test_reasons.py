@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Nodes with different programs agree on why a check is down."""
+
+import contextlib
+import json
+import pathlib
+import shutil
+import signal
+import sqlite3
+import tempfile
+
+import released
+from harness import BUILD, Cluster, HttpTarget, main, wait_for
+from tour import FINDINGS, output, report_failure, run
+
+TIMING = "settle=1s,confirm-delay=200ms,node-silent=10min"
+EXIT_STATUS, LOG = 3, "No space left"
+SENTENCE = f"the job failed: exit status {EXIT_STATUS}: {LOG}"
+OTHER_WORDS = f"the run ended with code {EXIT_STATUS}: {LOG}"
+
+
+@contextlib.contextmanager
+def mixed_cluster(programs, leads):
+    """All nodes begin with these programs, and one keeps them. Yields the cluster and that node."""
+    with Cluster(3, timing=TIMING) as cluster:
+        folder = programs(cluster)
+        for node in cluster.nodes:
+            node.programs = folder
+        other = cluster.up().nodes[0 if leads else 1]
+        for node in reversed(cluster.nodes):
+            if node is not other:
+                node.stop()
+                node.programs = None
+                node.start()
+        wait_for("the preferred master", lambda: cluster.settled() is cluster.nodes[0], 60)
+        yield cluster, other
+
+
+def stored_status(node, name):
+    """A running daemon locks its database, so this reads a copy."""
+    check_id = node.check_state(name)["id"]
+    with tempfile.TemporaryDirectory() as place:
+        node.kill(signal.SIGSTOP)
+        for path in (node.dir / "state").glob("register.db*"):
+            shutil.copy(path, place)
+        node.kill(signal.SIGCONT)
+        with contextlib.closing(sqlite3.connect(f"{place}/register.db")) as db:
+            query = "SELECT body FROM accepted WHERE kind = 'status' AND id = ?"
+            return json.loads(db.execute(query, [check_id]).fetchone()[0])
+
+
+def shown_reasons(node, name):
+    """Without the number of votes, which changes while they arrive."""
+    state = node.check_state(name)
+    return state["state"] == "down" and [reason | {"votes": 0} for reason in state["reasons"] if not reason["abstains"]]
+
+
+def common_reasons(cluster, name):
+    def agreed():
+        first, *others = (shown_reasons(node, name) for node in cluster.nodes)
+        return all(reasons == first for reasons in others) and first
+
+    return wait_for(f"the same reasons of {name} on all nodes", agreed)
+
+
+def fail_job(node, name):
+    run(node, f"check add beat {name} --every 1d --new-token")
+    report_failure(node, name, f"exit_status t {EXIT_STATUS}", LOG)
+
+
+def assert_job_has_failed(cluster, name):
+    assert [(reason["kind"], reason["status"]) for reason in common_reasons(cluster, name)] == [
+        ("job-failed", EXIT_STATUS)]
+
+
+def with_other_words(cluster):
+    folder = pathlib.Path(tempfile.mkdtemp(dir=cluster.base))
+    folder.chmod(0o755)
+    (folder / "quptimed").symlink_to(BUILD.resolve() / "tests/versions/quptimed-other-words")
+    (folder / "quctl").symlink_to(BUILD.resolve() / "src/quctl")
+    return folder
+
+
+def assert_words_do_not_matter(leads):
+    with mixed_cluster(with_other_words, leads) as (cluster, other):
+        fail_job(other, "job")
+        assert_job_has_failed(cluster, "job")
+        for node in cluster.nodes:
+            stored = stored_status(node, "job")
+            assert "detail" not in stored, stored
+            assert stored["reasons"] == [{"kind": "job-failed", "quote": LOG, "status": EXIT_STATUS}], stored
+
+        for node in cluster.nodes:
+            node.stop()
+        for node in cluster.nodes:  # alone, a node has only its records
+            state = node.start().check_state("job")
+            assert state["detail"] == (OTHER_WORDS if node is other else SENTENCE), state
+            assert [(r["kind"], r["status"]) for r in state["reasons"]] == [("job-failed", EXIT_STATUS)], state
+            node.stop()
+
+
+def test_a_master_with_other_words():
+    assert_words_do_not_matter(leads=True)
+
+
+def test_a_follower_with_other_words():
+    assert_words_do_not_matter(leads=False)
+
+
+def assert_releases_agree(leads):
+    with mixed_cluster(lambda _: released.programs(released.LAST), leads) as (cluster, old):
+        for node in cluster.nodes[:2]:  # each release takes beats
+            job, server = f"job-{node.name}", f"server-{node.name}"
+            fail_job(node, job)
+            run(node, f"check add beat {server} --for-server")
+            report_failure(node, server, "findings b true", FINDINGS)
+            assert_job_has_failed(cluster, job)
+            assert [reason["kind"] for reason in common_reasons(cluster, server)] == ["server-findings"]
+            for reader in cluster.nodes:
+                assert reader.check_state(job)["detail"] == SENTENCE
+                findings = output(reader, "why", server)["findings"]
+                assert [finding["text"] for finding in findings] == FINDINGS.split("; "), findings
+            stored = stored_status(old, job)
+            assert stored["detail"] == SENTENCE and stored["reasons"] and "reason_kind" not in stored, stored
+
+        target = HttpTarget().start()
+        cluster.cleanup.callback(target.stop)
+        target.status = 503
+        run(old, f"check add http web {target.url} --interval 1s")
+        assert [(r["kind"], r["status"]) for r in common_reasons(cluster, "web")] == [("http-status", 503)]
+        assert (cluster.settled() is old) == leads
+
+
+def test_a_master_of_the_last_release():
+    assert_releases_agree(leads=True)
+
+
+def test_a_follower_of_the_last_release():
+    assert_releases_agree(leads=False)
+
+
+if __name__ == "__main__":
+    main(globals())
