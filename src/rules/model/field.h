@@ -84,7 +84,7 @@ typedef struct Field {
         const char *value;    /* placeholder in help: "DURATION"; NULL for a flag */
         const char *standard; /* the default, as text */
         /* Only these kinds have it: "http tcp". All others: "!beat". NULL: all. A word may also be a trait,
-         * such as DATABASE_KINDS of model/kinds.h. */
+         * such as DIALING_KINDS of model/kinds.h. */
         const char *kinds;
         /* The field that has this option for other kinds, and takes what users enter here for those. */
         const char *twin;
