@@ -39,7 +39,7 @@ BOUNDS: dict[str, dict[str, float]] = {
         "DOWN, follower": 1.08,
         "RECOVERED, master": 1.08,
         "RECOVERED, follower": 1.08,
-        "peak memory": 0.95,  # keeps the gain over 1.8.0; 1.05 beside a later release
+        "peak memory": 1.05,
         "missing messages": 0,
         "repeated messages": 0,
         "early messages": 0,

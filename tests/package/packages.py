@@ -21,8 +21,8 @@ from bed import WORLD, harness, wait_for  # noqa: E402,F401
 WORK = pathlib.Path(os.environ["QUPTIME_WORK"])
 DEBIAN_ROOT = ROOT / "tools" / "lib" / "debian-root"
 OLD, NEW = "9.0.1", "9.0.2"  # of this checkout
-LAST_RELEASE = "8534159c"
-RELEASE_1_7_0 = "dc82bc2b"
+LAST_RELEASE = "789bfee7"
+RELEASE_BEFORE_LAST = "8534159c"
 MAIL = ("--smtp-host", WORLD, "--smtp-port", "25", "--starttls=false", "--smtp-from", "quptime@example.com",
         "--smtp-to", "ops@example.com")
 

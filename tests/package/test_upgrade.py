@@ -14,8 +14,8 @@ import threading
 import time
 import urllib.request
 
-from packages import (LAST_RELEASE, MAIL, NEW, RELEASE_1_7_0, WORLD, booted, build, form_cluster, harness, install,
-                      wait_for)
+from packages import (LAST_RELEASE, MAIL, NEW, RELEASE_BEFORE_LAST, WORLD, booted, build, form_cluster, harness,
+                      install, wait_for)
 from page import Page
 
 PACKAGES = ("quptime", "quptime-http")
@@ -23,7 +23,7 @@ NOTE = "We are working on it."
 FINDING = "/mnt is over 90 % full"
 CHIEF_DELAY = 30
 ENCRYPTED = "Beats are encrypted."
-ABOUT_OLDER_NODES = "will then not work with nodes before 1.8.0"
+ABOUT_OLDER_NODES = "will then not work with nodes before 2.0.0"
 UPGRADE = Page("docs/operations.md", "package test").take("Upgrade")[0].text
 BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -330,9 +330,9 @@ def test_upgrade_during_an_outage():
 def test_upgrade_of_nodes_that_are_too_old():
     """The user reads the package's message on the first node, and follows it."""
     install_packages = UPGRADE.splitlines()[0]
-    with booted("bookworm", 3, build("bookworm", RELEASE_1_7_0), build("bookworm", NEW)) as bed:
+    with booted("bookworm", 3, build("bookworm", RELEASE_BEFORE_LAST), build("bookworm", NEW)) as bed:
         for node in bed.nodes:
-            install(node, RELEASE_1_7_0)
+            install(node, RELEASE_BEFORE_LAST)
         form_cluster(bed)
         first, *others = bed.nodes
         smtp, target = harness.SmtpReceiver(WORLD, 25, bed.world).start(), harness.HttpTarget(WORLD, 8080, bed.world)
@@ -347,7 +347,7 @@ def test_upgrade_of_nodes_that_are_too_old():
         assert "NO QUORUM message is expected" in said and "Stop all nodes" in said, said
         news = first.sh(f"dpkg-deb --fsys-tarfile /srv/{NEW}/quptime_*.deb | "
                         "tar -xO ./usr/share/doc/quptime/NEWS.Debian.gz | zcat")
-        assert "older than 1.8.0" in news, news
+        assert "older than 2.0.0" in news, news
         wait_for("the refusal", lambda: "too old" in first.quctl("status", check=False).stdout, 60)
 
         for node in others:

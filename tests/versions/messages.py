@@ -7,7 +7,7 @@ import time
 
 from harness import BUILD, Cluster, SmtpReceiver, Webhook, wait_for
 from offers import members
-from tour import FEATURES, FORMER_VALUES, add_failed_server_and_job, run
+from tour import FEATURES, FORMER_VALUES, PIPELINES, add_failed_server_and_job, run
 
 TAP = BUILD / "tests" / "versions" / "tap.so"
 
@@ -87,7 +87,7 @@ def play(cluster):
             "cluster edit --heartbeat-url http://127.0.0.1:1/", *FEATURES, "why shop", "alert test chat",
             "check test shop", "check edit shop --probes 1", "check remove typo"):
         run(invited, command)
-    for command in FORMER_VALUES:
+    for command in FORMER_VALUES + PIPELINES:
         run(invited, command, PHONE=hook.port)
     invited.quctl("alert", "add", "alertmanager", "manager", "--url", hook.url, "--default")
     invited.quctl("config", "apply", "-", input=invited.quctl("config", "show").stdout.replace("Runbook", "Manual"))

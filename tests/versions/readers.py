@@ -31,8 +31,11 @@ class Mutant(NamedTuple):
 
 
 FORMAT_0 = "test_the_files_of_format_0"
-RECORDS = "test_the_records_of_formats_3_to_11"
+RECORDS = "test_the_records_from_format_3_on"
 PRESETS = "test_each_stored_preset_becomes_that_of_today"
+
+# These make edits by the state of a cluster, so tests/sim/mutants.py has their mutants.
+REPAIRS = {"comparisons.c"}
 
 FUNCTIONS = {
     "notices_of_format_0": Mutant("format0.c", "convert_notices(notices, incidents, delta);", "", FORMAT_0),
@@ -84,7 +87,7 @@ def test_each_reader_has_a_mutant():
     for mutant in MUTANTS.values():
         mutated(mutant)
         assert f"def {mutant.case}(" in cases, mutant.case
-    assert {mutant.file for mutant in FUNCTIONS.values()} == {path.name for path in FORMER.glob("*.c")}
+    assert {mutant.file for mutant in FUNCTIONS.values()} == {path.name for path in FORMER.glob("*.c")} - REPAIRS
     for file, expression in ROWS.items():
         text = (FORMER / file).read_text()
         assert len(re.findall(expression, text)) == len(re.findall(r"(?m)^ {8}\{ ", text)) > 0, file

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
+"""record.py SOURCE EARLIER NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
+EARLIER/build has the release before it.
 
 Run it with tests/alone. docs/development/compatibility.md lists the files."""
 
@@ -18,8 +19,8 @@ from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_f
 from messages import messages  # noqa: E402
 from offers import offers  # noqa: E402
 from pipes import transcript  # noqa: E402
-from tour import (DATABASES, FEATURES, FINDINGS, FORMER_VALUES, add_failed_server_and_job, output,  # noqa: E402
-                  report_failure, run, younger_offers)
+from tour import (DATABASES, FEATURES, FINDINGS, FORMER_VALUES, PIPELINES,  # noqa: E402
+                  add_failed_server_and_job, output, report_failure, run, younger_offers)
 
 FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
 
@@ -91,8 +92,19 @@ def fill(node):
     report_failure(node, "server", "findings b true", FINDINGS)  # the node remembers the one that has gone
 
 
+def add_pipeline(node, folder):
+    """The last command prints the token."""
+    printed = [run(node, command, "--quiet").stdout for command in PIPELINES]
+    (folder / "token.txt").write_text(printed[-1])
+
+
 def find_note(node, text):
     return wait_for("the note", lambda: [note for note in output(node, "note", "list") if note["text"] == text])[0]
+
+
+def record_answers(node, folder, queries):
+    answers = [[query, json.loads(node.quctl("--json=short", *query).stdout)] for query in queries]
+    (folder / "answers.txt").write_text("".join(json.dumps(answer) + "\n" for answer in answers))
 
 
 def record_history(node, folder):
@@ -106,8 +118,7 @@ def record_history(node, folder):
     span = "--since", f"@{int(time.time()) - 3600}", "--until", until
     queries = (("note", "list"), ("report", "flapped", "told", "shop", "typo", "job", *span),
                ("history", "flapped", *span), ("history", "typo", *span), ("report", "server", "dump", *span))
-    answers = [[query, json.loads(node.quctl("--json=short", *query).stdout)] for query in queries]
-    (folder / "answers.txt").write_text("".join(json.dumps(answer) + "\n" for answer in answers))
+    record_answers(node, folder, queries)
     (folder / "export.txt").write_text(node.quctl("history", "export").stdout)
     (folder / "backup.txt").unlink(missing_ok=True)
     node.quctl("backup", folder / "backup.txt")
@@ -149,9 +160,47 @@ def with_every_preset(source):
         return dump(node.dir / "state" / "register.db")
 
 
-def record(source, folder):
+def save_node(node, folder):
+    node.stop()
+    for name in "keys", "state":
+        (folder / name).mkdir(parents=True, exist_ok=True)
+    for name in FILES:
+        shutil.copyfile(node.dir / name, folder / name)
+    (folder / "register.sql").write_text(dump(node.dir / "state" / "register.db"))
+    (folder / "history.sql").write_text(dump(node.dir / "state" / "history.db"))
+    for path in [*node.dir.glob("state/*.json"), *node.dir.glob("state/*.withdrawn")]:
+        (folder / "state" / path.name).write_text(path.read_text().rstrip())  # quorum.json is padded
+
+
+def record_cluster_behind(programs, earlier, folder):
+    """Two nodes of the release, whose level has not risen, because the third has died with the earlier release."""
+    with Cluster(3) as cluster:
+        for node in cluster.nodes:
+            node.programs = earlier
+        *living, dead = cluster.up().nodes
+        dead.kill()
+        for node in living:
+            node.stop()
+            node.programs = programs
+            node.start()
+        master, smtp = cluster.settled(), SmtpReceiver().start()
+        master.quctl("alert", "add", "smtp", "mail", "--host", "127.0.0.1", "--port", smtp.port, "--starttls=false",
+                     "--from", "q@example.org", "--to", "ops@example.org", "--subject", "{{.Verb}} {{.Check.Name}}")
+        add_check(master, "told", f"127.0.0.1:{free_port()}", "mail", "down")
+        wait_for("its DOWN", lambda: [d["result"] for d in deliveries(master, "told")] == ["delivered"])
+        add_failed_server_and_job(master)
+        master.quctl("page", "add", "public", "--checks", "told")
+        time.sleep(2)  # the history counts whole seconds
+        span = "--since", f"@{int(time.time()) - 3600}", "--until", f"@{int(time.time()) - 1}"
+        record_answers(master, folder, [("report", "told", "server", "dump", *span)])
+        for name, node in zip(("first", "second"), living):
+            save_node(node, folder / name)
+
+
+def record(source, earlier, folder):
     programs = source / "build" / "src"
-    (folder / "keys").mkdir(parents=True, exist_ok=True)
+    (folder / "behind").mkdir(parents=True, exist_ok=True)
+    record_cluster_behind(programs, earlier / "build" / "src", folder / "behind")
     with one_node(programs) as node:
         offered = offers(node, programs, source, SmtpReceiver().start().port) | younger_offers(programs)
         offered |= promised_options()
@@ -161,15 +210,9 @@ def record(source, folder):
             run(node, command, PHONE=free_port())
         open_incident_in_alertmanager(node, folder)
         fill(node)
+        add_pipeline(node, folder)
         record_history(node, folder)
-        node.stop()
-        for name in FILES:
-            shutil.copyfile(node.dir / name, folder / name)
-        (folder / "register.sql").write_text(dump(node.dir / "state" / "register.db"))
-        (folder / "history.sql").write_text(dump(node.dir / "state" / "history.db"))
-        (folder / "state").mkdir(exist_ok=True)
-        for path in [*node.dir.glob("state/*.json"), *node.dir.glob("state/*.withdrawn")]:
-            (folder / "state" / path.name).write_text(path.read_text().rstrip())  # quorum.json is padded
+        save_node(node, folder)
     shutil.copy(programs / "beat" / "quptime-beat", folder)
     (folder / "every-preset.sql").write_text(with_every_preset(source))
     (folder / "pipes.txt").write_text(transcript(programs))
@@ -177,4 +220,4 @@ def record(source, folder):
 
 
 if __name__ == "__main__":
-    record(pathlib.Path(sys.argv[1]).resolve(), HERE / sys.argv[2])
+    record(pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2]).resolve(), HERE / sys.argv[3])

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The real programs of the last two releases. They are built from the Git history, unless $QUPTIME_RELEASES names a
-folder with ready builds, such as 1.8.0/build/."""
+folder with ready builds, such as 2.0.0/build/."""
 
 import functools
 import os
@@ -12,9 +12,9 @@ sys.path += [str(TESTS / folder) for folder in ("integration", "bench")]
 
 import builds  # noqa: E402
 
-LAST, TOO_OLD = "1.8.0", "1.7.0"
-COMMITS = {LAST: "8534159c", TOO_OLD: "dc82bc2b"}
-PROGRAMS = {LAST: [*builds.PROGRAMS, "src/http/quptime-http"], TOO_OLD: builds.PROGRAMS}
+LAST, TOO_OLD = "2.0.0", "1.8.0"
+COMMITS = {LAST: "789bfee7", TOO_OLD: "8534159c"}
+PROGRAMS = {LAST: [*builds.PROGRAMS, "src/clients/http/quptime-http"], TOO_OLD: builds.PROGRAMS}
 
 
 @functools.cache

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to users: the files of every release open whole, and what the last release offered still works.
 
-record.py made the folders format0/ to format11/ with the programs of the releases."""
+record.py made the folders format0/ to format12/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -17,14 +17,16 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 sys.path.insert(0, str(HERE.parent / "integration"))
-from harness import BUILD, Cluster, SmtpReceiver, TcpTarget, Webhook, main, wait_for  # noqa: E402
-from messages import document_in, records_in  # noqa: E402
-from offers import offers  # noqa: E402
+from harness import BUILD, Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, main, wait_for  # noqa: E402
+from messages import records_in  # noqa: E402
+from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
-from tour import output, younger_offers  # noqa: E402
+from test_beat_tls import serving  # noqa: E402
+from tour import output, stored_level, younger_offers  # noqa: E402
 
-FORMATS = [HERE / f"format{n}" for n in range(12)]
-FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8, FORMAT9, FORMAT10, FORMAT11 = FORMATS
+FORMATS = [HERE / f"format{n}" for n in range(13)]
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4, FORMAT5, FORMAT6, FORMAT7, FORMAT8, FORMAT9 = FORMATS[:10]
+FORMAT10, FORMAT11, FORMAT12 = FORMATS[10:]
 LAST_RELEASE = FORMATS[-1]
 DECODER = BUILD / "tests" / "versions" / "formats"
 
@@ -40,10 +42,8 @@ FORMER_VALUES = {
 }
 # A node that did not know those names has edited these checks. It kept the earlier values, HTTPS and a cron line.
 EDITED_VALUES = {"stale": {"dns_record": "MX"}, "stale-cron": {"schedule": "*-01-01 05:00 UTC"}}
-# Only releases before 1.8.0 needed these members, except the last two: from them, 1.8.0 made its offer to limit a
-# check to the nodes that reach it. A path begins with the method, or with the kind of record.
-NEEDLESS_MEMBERS = (r"\.wording$|^register.change.change.planned$|^alert.credentials.(corrects_presets|knows_proxy)$"
-                    r"|^join.probe.n_(peers|checks|alerts)$|^meta.beat_key$|^views.views.(vantage|only_from)$")
+# Only releases before the last needed these members. A path begins with the method, or with the kind of record.
+NEEDLESS_MEMBERS = r"\.(wording|corrected)$|^meta.beat_key$"
 
 
 def lines(path):
@@ -227,6 +227,76 @@ def test_the_files_of_format_11():
                 more_secrets=("of-postgres", "of-redis", "credential: wiki"))
 
 
+def test_the_files_of_format_12():
+    disabled = "orders", "wiki", "queue", "broker", "events", "typo", "star", "records", "answers", "books"
+    disabled += "rpc", "portal"
+    opens_whole(FORMAT12, paused="unknown", status=202,
+                more_states={"shop": "down", "paged": "down"} | dict.fromkeys(disabled, "disabled"),
+                more_pending={"office": 0, "manager": 0, "phone": 1, "pager": 0},
+                more_secrets=("of-postgres", "of-redis", "credential: wiki", "of-portal"))
+
+
+def test_the_token_of_format_12():
+    """It still sees its own check, and no other."""
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT12, node)
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        token, never = (FORMAT12 / "token.txt").read_text().strip(), 2**62
+        done = busctl(node, "call", *MANAGER, "CallWithToken", "sssstt", token, "ReadStatus", "", "{}", never, 0)
+        reply, = json.loads(done.stdout)["data"]
+        assert [check["name"] for check in json.loads(reply["body"]["data"])["checks"]] == ["rpc"], reply
+
+
+def test_the_cluster_of_format_12_at_level_11():
+    """Its third node has died with 1.8.0. The others rise to 12 at once, and further only without that node."""
+    release = FORMAT12 / "behind"
+    smtp = SmtpReceiver(port=port_of(release / "first", "mail")).start()
+    with Cluster(2, timing="node-silent=1h") as cluster:
+        for node, name in zip(cluster.nodes, ("first", "second")):
+            assert "VALUES('level'" not in (release / name / "register.sql").read_text()
+            install(release / name, node)
+            node.node_id = node.start().status()["node_id"]
+        master = cluster.settled()
+        for node in cluster.nodes:
+            wait_for("level 12", lambda: stored_level(node) == 12, every=0.5)
+            answers_as_recorded(release, node)
+        for name, text in ("server", "/var is over"), ("dump", "No space left"):
+            assert text in master.quctl("--json=short", "why", name).stdout
+        TcpTarget(port=port_of(release / "first", "told")).start()
+        wait_for("RECOVERED", lambda: sent(smtp, "told"))
+        assert sent(smtp, "told") == ["RECOVERED told"] and stored_level(master) == 12
+
+        dead, = {peer["node_id"] for peer in master.status()["peers"]} - {node.node_id for node in cluster.nodes}
+        master.quctl("node", "remove", dead, "--yes")
+        wait_for("a higher level", lambda: stored_level(master) > 12, every=0.5)
+
+
+def test_the_script_of_format_11_gets_its_down_in_time():
+    """It does not say that it knows several nodes. So neither its next beat nor its DOWN may wait for one node."""
+    with Cluster(3) as cluster, contextlib.ExitStack() as servers:
+        master, urls = cluster.up().nodes[0], cluster.base / "job.url"
+        job = output(master, "check", "add", "beat", "job", "--every", "1d", "--new-token")
+        ports = [free_port() for _ in cluster.nodes]
+        first, second, _ = (servers.enter_context(serving(node, "127.0.0.1", port))
+                            for node, port in zip(cluster.nodes, ports))
+        path = job["url"].split("/", 3)[3]
+        urls.write_text(f"# pin {job['pin']}\n" + "".join(f"http://127.0.0.1:{port}/{path}\n" for port in ports))
+        urls.chmod(0o600)
+
+        first.terminate()
+        first.wait()
+        subprocess.run(["sh", FORMAT11 / "quptime-beat", "run", "--url-file", urls, "--", "true"], check=True,
+                       env={"PATH": "/usr/bin:/bin", "XDG_STATE_HOME": str(cluster.base)})
+        cluster.all_see("job", "up")
+
+        second.terminate()
+        second.wait()
+        master.quctl("check", "edit", "job", "--every", "10s", "--grace", "5s")
+        cluster.all_see("job", "down")
+
+
 def assert_values(node, expected):
     configuration = output(node, "config", "show")
     objects = {each["name"]: each for kind in ("checks", "alerts", "maintenance") for each in configuration[kind]}
@@ -307,6 +377,10 @@ def test_the_server_and_the_job_of_format_10():
 
 def test_the_server_and_the_job_of_format_11():
     server_and_job_open(FORMAT11)
+
+
+def test_the_server_and_the_job_of_format_12():
+    server_and_job_open(FORMAT12)
 
 
 def decoded_records(release):
@@ -402,6 +476,10 @@ def test_the_history_and_the_export_of_format_11():
     history_and_export_open(FORMAT11)
 
 
+def test_the_history_and_the_export_of_format_12():
+    history_and_export_open(FORMAT12)
+
+
 def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
@@ -453,6 +531,10 @@ def test_the_backup_of_format_11():
     backup_restores(FORMAT11)
 
 
+def test_the_backup_of_format_12():
+    backup_restores(FORMAT12)
+
+
 def meaning(path, value):
     """The JSON without NEEDLESS_MEMBERS, and with each value in the place where its user entered it."""
     if isinstance(value, list):
@@ -481,9 +563,9 @@ def decodes_without_loss(objects):
         assert meaning(name, json.loads(new)) == meaning(name, json.loads(old)), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_formats_3_to_11():
+def test_the_records_from_format_3_on():
     """A daemon would not show those that have expired, such as the acknowledgement."""
-    for release in FORMATS[3:]:
+    for release in *FORMATS[3:], FORMAT12 / "behind" / "first":
         with contextlib.closing(sqlite3.connect(":memory:")) as db:
             db.executescript((release / "register.sql").read_text())
             decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
@@ -491,7 +573,7 @@ def test_the_records_of_formats_3_to_11():
 
 def test_each_stored_preset_becomes_that_of_today():
     """If this fails after the change of a preset, add the hash of its former text to src/former/presets.c."""
-    for dump in HERE.glob("*/every-preset.sql"):
+    for dump in HERE.glob("**/every-preset.sql"):
         with tempfile.TemporaryDirectory() as place:
             load(dump, f"{place}/register.db")
             records = map(json.loads, subprocess.check_output([DECODER, f"{place}/register.db"]).splitlines())
@@ -514,22 +596,6 @@ def test_the_messages_of_the_last_release():
         objects += [(method, part, json.dumps(message[part])) for part in ("params", "result") if part in message]
         objects += [(kind, "params", body) for kind, body in records_in(message)]
     decodes_without_loss(objects)
-    for name in "target", "dns_record", "dns_answers", "resolvers", "json_comparisons":
-        assert any(kind == "check" and f'"{name}_wide"' in body for kind, _, body in objects), name
-
-
-def test_the_former_values_in_a_sent_configuration():
-    """A follower sends it to the master as JSON, which is also YAML. So it can take the place of that in a backup."""
-    document = next(filter(None, (document_in(message) for _, _, message in recorded_messages())))
-    assert all(name in document for name in ("_wide", "schedule_cron", "newer_fields"))
-    first_line, history = (FORMAT11 / "backup-with-unknown-fields.txt").read_text().split("\n", 1)
-    head = json.loads(first_line) | {"configuration": document + "\n...\n"}
-    head["sha256"] = hashlib.sha256(head["configuration"].encode()).hexdigest()
-    with Cluster(1) as cluster:
-        node = cluster.up().nodes[0]
-        (cluster.base / "backup").write_text(json.dumps(head, separators=(",", ":")) + "\n" + history)
-        node.quctl("restore", "--yes", cluster.base / "backup")
-        assert_values(node, FORMER_VALUES)
 
 
 def test_the_pipes_of_the_last_release():

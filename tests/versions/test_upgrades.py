@@ -8,34 +8,28 @@ import json
 import re
 import shlex
 import shutil
-import signal
-import sqlite3
 import subprocess
-import tempfile
 import time
 
 import released
-import kuma_site
 import test_url_keys as keys
 from harness import Cluster, HttpTarget, Node, SmtpReceiver, TcpTarget, Webhook, main, wait_for
-from importing import folder
 from private_targets import PRIVATE, Home, Lan, voters
 from released import LAST, TOO_OLD
 from subscriber import Subscriber, entries, watch
 from test_alertmanager import PROGRAM as ALERTMANAGER, Alertmanager
 from test_feed import fail_together, have_incident, recover, restart_at
-from test_http import get, served
-from test_import_add import importer
-from test_import_pages import FEW, MAIN
+from test_http import HTTP, get, served
 from test_shared_incidents import states
-from tour import FINDINGS, add_failed_server_and_job, output
+from tour import FINDINGS, add_failed_server_and_job, output, stored_level, stored_record
 
 THIS = None  # in place of a version
+LEVELS = {TOO_OLD: 11, LAST: 12, THIS: 13}
 # The node with the smallest ID is the master again soon after its restart. A restart causes no message.
 TIMING = "settle=1s,alert-failing=1h,node-silent=10min"
-SHARING_TIMING = f"{TIMING},gather=2s"  # without that wait, checks would hardly ever share an incident
+TOKEN = "t" * 24
 FAULT = list("abcdefgh")  # checks that fail together
-# 1.8.0 stores and sends these values under other names. {} makes the names unique.
+# 1.8.0 stores these values under other names. {} makes the names unique.
 FORMER_VALUES = (
     "check add http star{} http://127.0.0.1:1/ --json 'a[*].b >= 1' --interval 1h",
     "check add dns records{} *.example.test --record HTTPS --resolver localhost --interval 1h",
@@ -84,14 +78,7 @@ def doctor(node):
 
 
 def has_risen(node):
-    """Whether the node has stored a level. A running daemon locks its database, so this reads a copy."""
-    with tempfile.TemporaryDirectory() as place:
-        node.kill(signal.SIGSTOP)
-        for path in (node.dir / "state").glob("register.db*"):
-            shutil.copy(path, place)
-        node.kill(signal.SIGCONT)
-        with contextlib.closing(sqlite3.connect(f"{place}/register.db")) as db:
-            return bool(db.execute("SELECT 1 FROM accepted WHERE kind = 'level'").fetchone())
+    return stored_level(node) == LEVELS[THIS]
 
 
 def await_rise(*nodes):
@@ -220,7 +207,7 @@ def test_no_alert_is_left_in_alertmanager():
     """An outage that began without the label of its tags ends without it."""
     if not ALERTMANAGER:
         return "needs prometheus-alertmanager"
-    with cluster_of(LAST, 1) as cluster:
+    with cluster_of(TOO_OLD, 1) as cluster:
         node, manager, target = cluster.nodes[0], Alertmanager(cluster), HttpTarget().start()
         cluster.cleanup.callback(target.stop)
         target.status = 503
@@ -234,25 +221,6 @@ def test_no_alert_is_left_in_alertmanager():
         target.status = 503
         assert wait_for("the next DOWN fires", manager.alerts, 40)[0]["labels"]["tags"] == ",prod,shop,"
     return None
-
-
-def test_the_last_release_sends_for_a_new_master():
-    """Until the level has risen, an alert stores a preset that all nodes can run, and no key is shared."""
-    with cluster_of(LAST) as cluster:
-        master, old, pager, target = cluster.nodes[0], cluster.nodes[1], Webhook().start(), HttpTarget().start()
-        master.timing = SHARING_TIMING
-        restart(master, THIS)
-        await_all_nodes(cluster)
-        master.quctl("alert", "add", "pagerduty", "pager", "--default", "--key", "k" * 32, "--server", pager.url)
-        master.quctl("alert", "edit", "pager", "--senders", old.name)
-        for option in ("--separate",), ("--body", "{{.Check.Tags}}"):
-            assert "all nodes to be upgraded" in master.quctl("alert", "edit", "pager", *option, check=False).stderr
-
-        target.status = 503
-        checks = [{"name": f"web{i}", "type": "http", "target": f"{target.url}{i}", "interval": "1s"} for i in range(6)]
-        master.quctl("config", "apply", "--add", "--yes", "-", input=json.dumps({"checks": checks}))
-        wait_for("an incident each", lambda: len({body["dedup_key"] for _, _, body, _ in pager.requests}) == 6, 40)
-        assert not any(body["dedup_key"].startswith("shared-") for _, _, body, _ in pager.requests)
 
 
 def requests_for_a_fault(node, target, pager):
@@ -276,79 +244,43 @@ def requests_for_a_fault(node, target, pager):
     return sorted(by_key.values())
 
 
-def test_separate_gives_the_requests_of_the_last_release():
+def test_an_on_call_service_gets_the_requests_of_the_last_release():
     with cluster_of(LAST, 1) as cluster:
         node, pager, target = cluster.nodes[0], Webhook().start(), HttpTarget().start()
         cluster.cleanup.callback(pager.stop)
         cluster.cleanup.callback(target.stop)
         checks = [{"name": name, "type": "http", "target": target.url + name, "interval": "1s"} for name in FAULT]
         node.quctl("config", "apply", "--add", "--yes", "-", input=json.dumps({"checks": checks}))
-        node.quctl("alert", "add", "pagerduty", "pager", "--default", "--key", "k" * 32, "--server", pager.url)
+        node.quctl("alert", "add", "pagerduty", "pager", "--default", "--key", "k" * 32, "--server", pager.url,
+                   "--separate")
         former = requests_for_a_fault(node, target, pager)
         assert len(former) == len(FAULT), former
 
-        node.timing = SHARING_TIMING
         await_rise(restart(node, THIS))
-        shared = requests_for_a_fault(node, target, pager)
-        assert len(shared) <= 5, shared
-        node.quctl("alert", "edit", "pager", "--separate")
-        separate = requests_for_a_fault(node, target, pager)
-        assert separate == former, (former, separate)
-
-
-def test_the_status_204_is_up_after_the_upgrade():
-    """The nodes disagree meanwhile. A check that names its status keeps its outage."""
-    with cluster_of(LAST) as cluster:
-        master, web = cluster.nodes[0], HttpTarget().start()
-        smtp, web.status = add_mail(master), 204
-        for name, *options in ("default",), ("strict", "--expect", "200"), ("exact", "--expect", "204"):
-            master.quctl("check", "add", "http", name, web.url, "--interval", "1s", "--alerts", "mail", *options)
-        first = ["DOWN default", "DOWN strict", "UP exact"]
-        wait_for("the first states", lambda: sorted(smtp.subjects()) == first, 40)
-        exported = configuration(cluster)
-        for node in cluster.nodes:
-            restart(node, THIS)
-            await_all_nodes(cluster)
-            master.quctl("config", "apply", "-", input=exported)
-        wait_for("the recovery", lambda: "RECOVERED default" in smtp.subjects(), 40)
-        cluster.all_see("strict", "down")
-        assert smtp.subjects()[len(first):] == ["RECOVERED default"], smtp.subjects()
-        assert configuration(cluster) == exported
+        today = requests_for_a_fault(node, target, pager)
+        assert today == former, (former, today)
 
 
 def test_a_late_job_stays_down_after_the_upgrade():
-    """It is 10 minutes late, which the new default would allow. The web server is upgraded before its daemon."""
-    with cluster_of(LAST) as cluster, served(cluster.nodes[0], public=True) as root:
-        first = cluster.nodes[0]
-        smtp = add_mail(first)
-        add = "check", "add", "beat", "--every", "24h", "--alerts", "mail"
-        first.quctl(*add, "late")
-        token = first.quctl("--quiet", *add, "good", "--new-token").stdout.strip()
+    """It is 10 minutes late, which today's default would allow."""
+    with cluster_of(TOO_OLD, 1) as cluster:
+        node = cluster.nodes[0]
+        smtp = add_mail(node)
+        node.quctl("check", "add", "beat", "late", "--every", "24h", "--alerts", "mail")
         last_run = time.strftime("%FT%TZ", time.gmtime(time.time() - 24 * 3600 - 600))
-        subprocess.run(["busctl", f"--address=unix:path={first.socket}", "call", "org.quptime1", "/org/quptime1",
+        subprocess.run(["busctl", f"--address=unix:path={node.socket}", "call", "org.quptime1", "/org/quptime1",
                         "org.quptime1.Manager", "Beat", "sa{sv}", "late", "1", "at", "s", last_run], check=True)
         wait_for("DOWN", lambda: "DOWN late" in smtp.subjects(), 40)
+        wait_for("the delivery", lambda: not any(alert["pending"] for alert in node.status()["alerts"]))
 
-        def report():
-            wait_for("the beat", lambda: get(f"{root}/beat/good/{token}") == (200, "OK"))
-
-        def late_votes():
-            votes = json.loads(first.quctl("--json=short", "why", "late").stdout)["votes"]
-            return [vote["detail"] for vote in votes]
-
-        report()
         exported = configuration(cluster)
-        for node in cluster.nodes:
-            restart(node, THIS)
-            await_all_nodes(cluster)
-            report()
-        await_rise(*cluster.nodes)
-        first.quctl("config", "apply", "-", input=exported)
-        report()
-        wait_for("all votes", lambda: late_votes() == ["no beat within 24h5m0s"] * 3, 60, every=0.5)
-        assert "grace 2h" in first.quctl("why", "late").stdout
-        assert sorted(smtp.subjects()) == ["DOWN late", "UP good"], smtp.subjects()
-        first.quctl("beat", "late")
+        await_rise(restart(node, THIS))
+        node.quctl("config", "apply", "-", input=exported)
+        wait_for("the vote", lambda: [vote["detail"] for vote in output(node, "why", "late")["votes"]]
+                 == ["no beat within 24h5m0s"], 60, every=0.5)
+        assert "grace 2h" in node.quctl("why", "late").stdout
+        assert smtp.subjects() == ["DOWN late"], smtp.subjects()
+        node.quctl("beat", "late")
         wait_for("the recovery", lambda: "RECOVERED late" in smtp.subjects(), 40)
 
 
@@ -405,135 +337,62 @@ def test_the_level_rises_when_the_last_node_is_removed():
         await_rise(master, second)
 
 
-def test_a_new_field_waits_for_the_level():
-    """On either node, under a master of the last release and under one of this release."""
-    def set_field(node):
-        """In each way that quctl has."""
-        text = configuration(cluster).replace("title: Shop\n", "title: Shop\n    noindex: true\n")
-        return [node.quctl("config", "diff", "-", input=text, check=False),
-                node.quctl("config", "apply", "-", input=text, check=False),
-                node.quctl("page", "edit", "shop", "--noindex", check=False),
-                node.quctl("page", "add", "hidden", "--noindex", check=False)]
+def upgrade_behind_a_dead_member(is_master_first):
+    """A node has died before its upgrade to the last release, so the others have stayed at the level before it."""
+    def settle():
+        wait_for("the preferred master", lambda: cluster.settled() is master, 60)
 
-    def assert_refused():
+    def beat_at_each_node():
+        """Each through the web server of its node's release. An answer means that the beat is committed."""
+        for node in living:
+            program = node.programs / "http/quptime-http" if node.programs else HTTP
+            with served(node, public=True, program=program) as root:
+                for headers in {}, {"Known-Nodes": "4"}:
+                    wait_for("the web server", lambda: get(f"{root}/")[0] == 404)
+                    assert get(f"{root}/beat/job/{TOKEN}", headers=headers) == (200, "OK"), node.name
+                    beats.append(node.name)
+        wait_for("each beat, once", lambda: int(stored_record(master, "beat", job_id)["number"]) == len(beats))
+
+    with cluster_of(TOO_OLD, 5) as cluster:
+        *living, dead = cluster.nodes
+        master, beats = living[0], []
+        dead.kill()
+        for node in living:
+            restart(node, LAST)
+            settle()
+        smtp = add_mail(master)
+        master.quctl("check", "add", "beat", "job", "--every", "1h", "--token", TOKEN, "--alerts", "mail")
+        job_id = master.check_state("job")["id"]
+        beat_at_each_node()
+        wait_for("UP", lambda: "UP job" in smtp.subjects(), 40)
+        told = begin_outage(master, smtp, "told")
+        wait_for("the delivery", lambda: not any(alert["pending"] for alert in master.status()["alerts"]))
+
+        for node in living if is_master_first else living[::-1]:
+            restart(node, THIS)
+            settle()
+            beat_at_each_node()
+            node.quctl("check", "edit", "job", "--description", node.name)
+            wait_for("the level", lambda: stored_level(node) == LEVELS[TOO_OLD if master.programs else LAST])
+        assert re.findall(r"new features wait for (\w+)", doctor(master)) == [dead.name]
+        assert master.quctl("token", "add", "ci", "--all").stdout.startswith("quptime_api_")
+
+        dead.start()
+        wait_for("its refusal", lambda: "too old" in dead.text())
+        restart(dead, THIS)
         await_all_nodes(cluster)
-        assert cluster.settled() is first
-        before = configuration(cluster)
-        for node in cluster.nodes:
-            # The last release rejects a field that it does not know.
-            reason = "no such field" if node.programs else f'"noindex" needs all nodes to be upgraded from {LAST}'
-            for done in set_field(with_quctl_of(THIS, node)):
-                assert done.returncode == 1 and reason in done.stderr, done
-            said = importer(with_quctl_of(THIS, node), "uptime-kuma", kuma, "--add", "--with-pages", status=1)
-            assert reason in said and "Imported" not in said, said
-        assert configuration(cluster) == before
-        for node in cluster.nodes:
-            with_quctl_of(THIS, node).quctl("page", "edit", "shop", "--description", f"{node.name} {node.programs}")
-
-    with cluster_of(LAST, 2) as cluster, folder({}) as place:
-        first, second = cluster.nodes
-        kuma = kuma_site.write(place, FEW, [MAIN])
-        first.quctl("page", "add", "shop", "--title", "Shop")
-        restart(second, THIS)
-        assert_refused()
-        restart(second, LAST)
-        restart(first, THIS)
-        assert_refused()
-
-        restart(second, THIS)
         await_rise(*cluster.nodes)
-        await_all_nodes(cluster)
-        assert [done.returncode for done in set_field(second)] == [5, 0, 0, 0]
-        importer(second, "uptime-kuma", kuma, "--add", "--with-pages")
-        assert configuration(cluster).count("noindex: true") == 3
+        beat_at_each_node()
+        end_outage(told, smtp, "told")
+        assert smtp.subjects() == ["UP job", "DOWN told", "RECOVERED told"], smtp.subjects()
 
 
-def test_the_name_of_a_user_waits_for_the_level():
-    def assert_author(asked, name, author):
-        asked.quctl("check", "add", "beat", name, "--every", "1d")
-        for node in cluster.nodes:
-            entry = wait_for("the entry", lambda node=node: re.search(rf"Check {name} was added .*", node.text()))[0]
-            assert re.search(rf", by {author}node {asked.name}\)", entry), entry
-
-    with cluster_of(LAST, 2) as cluster:
-        first, second = cluster.nodes
-        restart(first, THIS)
-        await_all_nodes(cluster)
-        assert_author(first, "early", "")
-
-        restart(second, THIS)
-        await_rise(*cluster.nodes)
-        await_all_nodes(cluster)
-        assert_author(second, "late", r"\S+ on ")
+def test_the_master_is_upgraded_first_behind_a_dead_member():
+    upgrade_behind_a_dead_member(is_master_first=True)
 
 
-def test_many_checks_are_removed_during_the_upgrade():
-    def remove_two(client):
-        """Returns the number of changes."""
-        for name in "ab":
-            client.quctl("check", "add", "beat", name, "--every=1d", "--tags=site")
-        before = client.status()["version"]
-        assert client.quctl("check", "remove", "--tags=site").stdout.count("removed check") == 2
-        for node in cluster.nodes:
-            wait_for("the removal", lambda: "site" not in node.quctl("config", "show").stdout)
-        return client.status()["version"] - before
-
-    with cluster_of(LAST) as cluster:
-        old_master = cluster.settled()
-        first, second = (node for node in cluster.nodes if node is not old_master)
-        assert remove_two(with_quctl_of(THIS, first)) == 2
-        restart(first, THIS)
-        await_all_nodes(cluster)
-        assert cluster.settled() is old_master and remove_two(first) == 2
-
-        restart(old_master, THIS)
-        await_all_nodes(cluster)
-        assert cluster.settled() is not second and remove_two(first) == 1
-
-
-def test_a_token_waits_for_the_level():
-    """A master of the last release would ignore its scope."""
-    def assert_refused(node):
-        await_all_nodes(cluster)
-        assert cluster.settled() is first
-        done = node.quctl("token", "add", "ci", "--all", check=False)
-        assert done.returncode == 1 and f"upgraded from {LAST}" in done.stderr and not done.stdout, done
-
-    with cluster_of(LAST, 2) as cluster:
-        first, second = cluster.nodes
-        assert_refused(restart(second, THIS))
-        restart(second, LAST)
-        assert_refused(restart(first, THIS))
-
-        restart(second, THIS)
-        await_rise(*cluster.nodes)
-        await_all_nodes(cluster)
-        assert second.quctl("token", "add", "ci", "--all").stdout.startswith("quptime_api_")
-
-
-def test_combined_tags_wait_for_the_level():
-    """A master of the last release would take them for one tag, and notify nobody."""
-    def assert_refused(node):
-        await_all_nodes(cluster)
-        file = "maintenance: [{name: w, tags: [shop+prod], schedule: daily UTC, duration: 1h}]"
-        for done in (node.quctl("alert", "edit", "hook", "--tags=shop+prod", check=False),
-                     node.quctl("page", "add", "public", "--tags=shop+prod", check=False),
-                     node.quctl("config", "apply", "--add", "-", input=file, check=False)):
-            assert done.returncode != 0 and '"shop+prod", needs all nodes to be upgraded' in done.stderr, done
-        node.quctl("alert", "edit", "hook", "--tags=a+b,x+y,c++")
-
-    with cluster_of(LAST, 2) as cluster:
-        first, second = cluster.nodes
-        first.quctl("check", "add", "tcp", "odd", "127.0.0.1:1", "--tags=a+b")
-        first.quctl("alert", "add", "webhook", "hook", "--url=http://127.0.0.1:1/", "--tags=x+y")
-        assert_refused(restart(second, THIS))
-        restart(second, LAST)
-        assert_refused(restart(first, THIS))
-
-        restart(second, THIS)
-        await_rise(*cluster.nodes)
-        await_all_nodes(cluster)
-        second.quctl("alert", "edit", "hook", "--tags=shop+prod")
+def test_the_master_is_upgraded_last_behind_a_dead_member():
+    upgrade_behind_a_dead_member(is_master_first=False)
 
 
 def test_a_node_of_the_last_release_returns():
@@ -609,6 +468,17 @@ def test_an_older_node_is_refused():
         master.quctl("check", "add", "beat", "job", "--every", "1d")
 
 
+def test_an_older_node_never_joins():
+    """Neither does this release join such a cluster."""
+    for ours, theirs, reason in (THIS, TOO_OLD, "too old for this cluster"), (TOO_OLD, THIS, f"release before {LAST}"):
+        with cluster_of(ours, 1) as cluster:
+            token = cluster.nodes[0].quctl("--quiet", "node", "invite").stdout.strip()
+            host = add_host(cluster, theirs)
+            host.init(cluster.secret)
+            done = host.quctl("join", token, check=False)
+            assert done.returncode == 1 and reason in done.stderr, done
+
+
 def test_older_nodes_are_stopped_and_upgraded_together():
     with cluster_of(TOO_OLD) as cluster:
         smtp = add_mail(cluster.nodes[0])
@@ -629,7 +499,6 @@ def test_older_nodes_are_stopped_and_upgraded_together():
 
 # ---- the clients of the last release ----
 
-TOKEN = "t" * 24
 TROUBLE = (
     "alert add webhook away --url http://127.0.0.1:1/ --default",
     "alert add webhook later --url http://127.0.0.1:1/later --default --after 1h",
@@ -709,15 +578,15 @@ def test_quptime_http_of_the_last_release():
 # ---- keys in URLs ----
 
 def test_an_incident_ends_with_the_key_in_its_labels():
-    with cluster_of(LAST, 1) as cluster:
+    with cluster_of(TOO_OLD, 1) as cluster:
         outage = keys.begin_outage(cluster.nodes[0])
         await_rise(restart(cluster.nodes[0], THIS))
         assert keys.end_outage(*outage).endswith(keys.PATH)
 
 
 def test_a_restored_incident_ends_with_the_key_in_its_labels():
-    for version_of_backup in LAST, THIS:
-        with cluster_of(LAST, 1) as cluster:
+    for version_of_backup in TOO_OLD, THIS:
+        with cluster_of(TOO_OLD, 1) as cluster:
             outage = keys.begin_outage(cluster.nodes[0])
             node = restart(cluster.nodes[0], version_of_backup)
             cluster.settled()
@@ -725,35 +594,12 @@ def test_a_restored_incident_ends_with_the_key_in_its_labels():
 
 
 def test_a_backup_with_stars_in_a_target_is_restored():
-    with cluster_of(LAST, 1) as cluster:
+    with cluster_of(TOO_OLD, 1) as cluster:
         cluster.nodes[0].quctl("check", "add", "http", "api", "http://127.0.0.1:9/***?q=***", "--interval", "1h")
         backup = cluster.nodes[0].quctl("backup", "-").stdout
     with cluster_of(THIS, 1) as cluster:
         cluster.nodes[0].quctl("restore", "--yes", "-", input=backup)
         assert keys.stored_target(cluster.nodes[0], "api") == "http://127.0.0.1:9/%2A%2A%2A?q=%2A%2A%2A"
-
-
-def test_a_master_of_the_last_release_stores_no_mask():
-    url = "http://127.0.0.1:9"
-    with cluster_of(LAST) as cluster:
-        master, _, follower = cluster.nodes
-        master.quctl("check", "add", "http", "api", url + keys.PATH, "--interval", "1h")
-        restart(follower, THIS)
-        await_all_nodes(cluster)
-        assert url + keys.MASKED in follower.quctl("check", "show", "api").stdout
-
-        follower.quctl("check", "edit", "api", "--target", url + keys.MASKED + "0", "--interval", "2h")
-        assert keys.stored_target(master, "api") == url + keys.PATH + "0"
-        masked = configuration(cluster).replace(keys.KEY, "***").replace(keys.SHORT_KEY, "***")
-        follower.quctl("config", "apply", "-", input=masked.replace("page=20", "page=2"))
-        for command in ("edit", "api", "--target", "http://127.0.0.1:7" + keys.MASKED), \
-                ("add", "http", "copy", url + keys.MASKED):
-            assert "enter them again" in follower.quctl("check", *command, check=False).stderr
-        assert keys.stored_target(master, "api") == url + keys.PATH and "***" not in configuration(cluster)
-
-        keys.bus(follower, "AddCheck", "a{sv}", "3", "name", "s", "db", "type", "s", "postgres",
-                 "target", "s", "postgres://ann@127.0.0.1:9/shop?password=***")  # which is split, so no key is left
-        assert keys.stored_target(master, "db") == "127.0.0.1:9"
 
 
 # ---- private targets ----
@@ -765,12 +611,13 @@ def upgrade(*nodes):
 
 
 def test_a_false_down_of_a_private_target_ends_with_the_rise():
-    with Home(TIMING, released.programs(LAST)) as home:
+    with Home(TIMING, released.programs(TOO_OLD)) as home:
         home.up().grow("--yes")
         wait_for("the false DOWNs", lambda: {home.states()[name] for name in PRIVATE} == {"down"}, 60)
-        upgrade(home.alpha, home.bravo)
-        assert voters(home.alpha, "nas") == ["alpha", "bravo", "charlie"] and not home.told("RECOVERED")
-        upgrade(home.charlie)
+        for node in home.cluster.nodes:
+            node.stop()
+        for node in home.cluster.nodes:
+            restart(node, THIS)
         wait_for("the recovery", lambda: set(home.states().values()) == {"up"}, 60)
         wait_for("RECOVERED", lambda: any("RECOVERED nas" in mail.subject + mail.text for mail in home.smtp.mails))
 
@@ -781,7 +628,6 @@ def test_one_lan_keeps_its_votes():
         before = lan.smtp.subjects()
         upgrade(*lan.cluster.nodes)
         await_rise(*lan.cluster.nodes)
-        wait_for("the earned votes", lambda: "now vote" in lan.alpha.text(), 30)
         wait_for("three voters", lambda: voters(lan.alpha, "wiki") == ["alpha", "bravo", "charlie"], 30)
         assert lan.smtp.subjects() == before
 
@@ -808,9 +654,9 @@ def test_a_node_with_a_check_is_never_added():
 
 
 def test_subscribers_get_nothing_from_the_upgrade():
-    """The last release has rewritten entries after each of these edits, and dropped the year of the window."""
+    """The release before the last has rewritten entries after each of these edits, and dropped the year of the window."""
     year = time.gmtime().tm_year + 1
-    with cluster_of(LAST, n=1) as cluster:
+    with cluster_of(TOO_OLD, n=1) as cluster:
         (node,) = cluster.nodes
         shop, blog, wiki = (watch(cluster, name) for name in ("shop", "blog", "wiki"))
         node.quctl("page", "add", "public", "--checks", "shop,blog,wiki")
@@ -834,6 +680,25 @@ def test_subscribers_get_nothing_from_the_upgrade():
         recover(cluster, wiki=wiki)
         node.quctl("maintenance", "remove", "shop")
         assert subscriber.subjects(node) == ["Cancelled maintenance: shop", "wiki was down"]
+
+
+def test_the_feed_is_that_of_the_last_release():
+    with cluster_of(LAST, n=1) as cluster:
+        (node,) = cluster.nodes
+        shop, blog = (watch(cluster, name) for name in ("shop", "blog"))
+        node.quctl("page", "add", "public", "--checks", "shop,blog")
+        node.quctl("maintenance", "start", "shop", "--at", "2099-06-01 08:00 UTC", "--announce=We move.")
+        have_incident(cluster, shop=shop, blog=blog)
+        node.quctl("note", "add", "A cable was loose.", "shop", "--status", "resolved")
+        node.quctl("check", "edit", "blog", "--name", "news")
+        fail_together(cluster, shop=shop)
+        subscriber = Subscriber(cluster)
+        published = entries(node)
+        assert len(subscriber.mails(node)) == len(published) >= 3, published
+
+        await_rise(restart(node, THIS))
+        wait_for("the same entries", lambda: entries(node) == published)
+        assert subscriber.mails(node) == []
 
 
 if __name__ == "__main__":

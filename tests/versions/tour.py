@@ -6,7 +6,11 @@ offers.py does that for the names that the oldest release has."""
 import contextlib
 import json
 import shlex
+import shutil
+import signal
+import sqlite3
 import string
+import tempfile
 import time
 
 from harness import Cluster, SmtpReceiver, TcpTarget, wait_for
@@ -87,6 +91,22 @@ DATABASES = (
 READING_DATABASES = (
     "check show orders", "check show queue", "check list --tags data", "restore --dry-run --summary saved",
 )
+# Since 2.0.0. The stored files and the messages have these objects too.
+PIPELINES = (
+    "check add grpc rpc 127.0.0.1:1 --service shop.Cart --tags shop,prod --owner ci --no-default-alerts",
+    "check add http portal http://127.0.0.1:1/ --login-url http://127.0.0.1:1/login --login-data password=of-portal "
+    "--login-token token",
+    "check disable rpc portal",
+    "alert add pagerduty pager --key 0123456789abcdef0123456789abcdef --server http://127.0.0.1:1 --separate "
+    "--tags shop+prod",
+    "page add hidden --tags shop+prod --noindex",
+    "token add ci --allow configure,on-call --tags shop --targets *.example.test --default-alerts off",
+)
+READING_PIPELINES = (
+    "check show rpc", "check show portal", "alert show pager", "page show hidden", "token list", "token certificates",
+    "check private", "check wait db --timeout 2s", "check probe db",
+)
+CHANGING_PIPELINES = ("token remove ci", "check remove --tags data")
 # 1.8.0 stores and sends these values under other names. The stored files and the messages have them.
 FORMER_VALUES = (
     "check add http star http://127.0.0.1:1/ --json 'a[*].b >= 1' --interval 1h",
@@ -104,13 +124,29 @@ CALLS = (
     "ListNotes", "ListInvitations", "GetReport a{sv}st 2 days b true structured b true '' 0",
     "ListIncidents a{sv}st 0 '' 0", "GetResponseTimes sa{sv} cache 0", "ExportHistory s ''", "TestAlert s mail",
     "ListIncidentCards a{sv} 0", "ListPublicChecks", "ListLastWarnings",
-    "SplitConnectionString s postgres://monitor@db/shop",
+    "SplitConnectionString s postgres://monitor@db/shop", "ListPrivateChecks",
 )
 FINDINGS = "logrotate.service: exit status 2; /var is over 90 % full"
 
 
 def output(node, *command):
     return json.loads(node.quctl("--json=short", *command).stdout)
+
+
+def stored_record(node, kind, name=""):
+    """For what no command shows. A running daemon locks its database, so this reads a copy. {}: there is none."""
+    with tempfile.TemporaryDirectory() as place:
+        node.kill(signal.SIGSTOP)
+        for path in (node.dir / "state").glob("register.db*"):
+            shutil.copy(path, place)
+        node.kill(signal.SIGCONT)
+        with contextlib.closing(sqlite3.connect(f"{place}/register.db")) as db:
+            row = db.execute("SELECT body FROM accepted WHERE kind = ? AND id = ?", (kind, name)).fetchone()
+    return json.loads(row[0]) if row else {}
+
+
+def stored_level(node):
+    return int(stored_record(node, "level").get("level", 11))
 
 
 def await_outage(node, name):
@@ -173,6 +209,9 @@ def tour(programs, *options):
         play(READING_SUMMARIES, check=False)
         play(DATABASES, check=True)
         play(READING_DATABASES, check=False)
+        play(PIPELINES, check=True)
+        play(READING_PIPELINES, check=False)
+        play(CHANGING_PIPELINES, check=True)
     return results, replies
 
 
@@ -183,5 +222,6 @@ def younger_offers(programs):
         if command != "doctor":  # which judges the host
             offered.add(f"exit {command}: {done.returncode}")
         if done.stdout.startswith(("{", "[")) and "--full" not in command:
-            offered.update(members(f"json {command}: ", json.loads(done.stdout)))
+            for line in done.stdout.splitlines():  # one for each change
+                offered.update(members(f"json {command}: ", json.loads(line)))
     return {line.strip() for line in offered}
