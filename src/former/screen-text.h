@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The history has only sentences, and so have some documented members of D-Bus replies. These functions make
- * them easier to read, and no decision depends on them. It is the only part of former/ that clients use. */
+/* Histories up to level 12 have only sentences, and so have some documented members of D-Bus replies. These
+ * functions make them easier to read, and no decision depends on them. It is the only part of former/ that
+ * clients use. */
 
 /* "no beat within 20m0s" becomes "no beat within 20m". The output of a job or server stays as it is. Accepts
  * nullptr. The caller frees the result. */

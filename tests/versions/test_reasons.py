@@ -4,14 +4,11 @@
 import contextlib
 import json
 import pathlib
-import shutil
-import signal
-import sqlite3
 import tempfile
 
 import released
 from harness import BUILD, Cluster, HttpTarget, main, wait_for
-from tour import FINDINGS, output, report_failure, run
+from tour import FINDINGS, output, report_failure, run, stored_record
 
 TIMING = "settle=1s,confirm-delay=200ms,node-silent=10min"
 EXIT_STATUS, LOG = 3, "No space left"
@@ -37,16 +34,22 @@ def mixed_cluster(programs, leads):
 
 
 def stored_status(node, name):
-    """A running daemon locks its database, so this reads a copy."""
+    return stored_record(node, "status", node.check_state(name)["id"])
+
+
+def stored_down(node, name):
+    """The event in the history, as the node has it on its disk."""
+    def find():
+        entries = map(json.loads, node.quctl("history", "export").stdout.splitlines()[1:-1])
+        return next((event for entry in entries for event in entry["events"]
+                     if event.get("check") == check_id and event.get("state") == "down"), None)
+
     check_id = node.check_state(name)["id"]
-    with tempfile.TemporaryDirectory() as place:
-        node.kill(signal.SIGSTOP)
-        for path in (node.dir / "state").glob("register.db*"):
-            shutil.copy(path, place)
-        node.kill(signal.SIGCONT)
-        with contextlib.closing(sqlite3.connect(f"{place}/register.db")) as db:
-            query = "SELECT body FROM accepted WHERE kind = 'status' AND id = ?"
-            return json.loads(db.execute(query, [check_id]).fetchone()[0])
+    return wait_for(f"the outage of {name} in the history", find)
+
+
+def cause_in_history(node, name):
+    return wait_for(f"the row of {name}", lambda: [row["cause"] for row in output(node, "history", name) if row["check"]])[0]
 
 
 def shown_reasons(node, name):
@@ -86,9 +89,10 @@ def assert_words_do_not_matter(leads):
         fail_job(other, "job")
         assert_job_has_failed(cluster, "job")
         for node in cluster.nodes:
-            stored = stored_status(node, "job")
-            assert "detail" not in stored, stored
-            assert stored["reasons"] == [{"kind": "job-failed", "quote": LOG, "status": EXIT_STATUS}], stored
+            for stored in stored_status(node, "job"), stored_down(node, "job"):
+                assert "detail" not in stored, stored
+                assert stored["reasons"] == [{"kind": "job-failed", "quote": LOG, "status": EXIT_STATUS}], stored
+            assert cause_in_history(node, "job") == (OTHER_WORDS if node is other else SENTENCE)
 
         for node in cluster.nodes:
             node.stop()
@@ -122,6 +126,7 @@ def assert_releases_agree(leads):
                 assert [finding["text"] for finding in findings] == FINDINGS.split("; "), findings
             stored = stored_status(old, job)
             assert stored["detail"] == SENTENCE and stored["reasons"] and "reason_kind" not in stored, stored
+            assert cause_in_history(old, job) == SENTENCE and "reasons" not in stored_down(old, job)
 
         target = HttpTarget().start()
         cluster.cleanup.callback(target.stop)

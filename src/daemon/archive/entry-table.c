@@ -7,6 +7,7 @@
 #include "base/hash.h"
 #include "history/file.h"
 #include "history/numbers.h"
+#include "model/stored-reasons.h"
 #include "store/schema.h"
 #include "wire/codec.h"
 #include "wire/scan.h"
@@ -521,6 +522,7 @@ static int read_event(HistoryDb *db, HistoryRows *rows, sqlite3_blob **blob, GAr
                         codec_decode(&history_event_type, text, (size_t) size, (void **) &dated.event,
                                         NULL) < 0)
                 return -EBADMSG;
+        stored_reasons_word(&history_event_type, dated.event);
         g_array_append_val(events, dated);
         return 0;
 }

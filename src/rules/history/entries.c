@@ -10,6 +10,7 @@
 #include "cluster/periods.h"
 #include "history/told-causes.h"
 #include "model/evidence.h"
+#include "model/stored-reasons.h"
 
 #define EVENT_OVERHEAD_BYTES 64 /* names of members, numbers and signs */
 #define HOSTED_CHECKS_MAX 1900  /* of one period, whose event must fit an entry */
@@ -39,10 +40,11 @@ static size_t size_of_texts(char *const *texts) {
 /* An estimate, because encoding a snapshot twice would be slow. RECORD_BODY_MAX_BYTES leaves room for
  * escapes. A note or a look gets an entry of its own. */
 static size_t size_of(const HistoryEvent *event) {
-        const char *texts[] = { event->check, event->period, event->name, event->detail,
+        const char *texts[] = { event->check, event->period, event->name, event->detail, event->reason_kind,
                 event->target_changes, event->shared, event->tags_label,
                 event->incident ? event->incident->id : NULL };
-        size_t size = EVENT_OVERHEAD_BYTES + size_of_texts(event->tags) + size_of_texts(event->checks);
+        size_t size = EVENT_OVERHEAD_BYTES + size_of_texts(event->tags) + size_of_texts(event->checks) +
+                      reasons_size(event->reasons);
 
         for (size_t i = 0; i < G_N_ELEMENTS(texts); i++)
                 size += texts[i] ? strlen(texts[i]) : 0;
@@ -85,6 +87,17 @@ uint64_t entries_oldest(const Value *value) {
 
 /* ---- events ---- */
 
+/* The event borrows the members. An object in the form of LEVEL_MIN gives only its sentence. */
+static void give_reasons(HistoryEvent *event, const ObjectType *type, const void *object) {
+        const StoredReasons stored = stored_reasons_of(type, (void *) object);
+
+        event->detail = *stored.detail;
+        if (!stored_reasons_are_data(stored))
+                return;
+        event->reason_kind = *stored.kind;
+        event->reasons = *stored.reasons;
+}
+
 static bool has_mark(const CheckStatus *status) {
         return status && status->instability != INSTABILITY_NONE;
 }
@@ -100,7 +113,8 @@ static void describe_mark(const Value *value, const CheckStatus *status, History
         event->unstable_until = check_status_settled_at(status);
         event->dates_mark = true;
         event->uplink = status->instability == INSTABILITY_UPLINK;
-        event->detail = incident ? incident->transition->detail : NULL;
+        if (incident)
+                give_reasons(event, &transition_type, incident->transition);
 }
 
 /* status may be NULL. The stored status of a disabled check may still have the mark. */
@@ -181,7 +195,7 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
 
                 key = (HistoryIncident){ status->incident, incident ? incident->since : status->since };
                 event.incident = &key;
-                event.detail = status->detail;
+                give_reasons(&event, &check_status_type, status);
                 changes = incident ? target_changes_text(incident->transition->changes) : NULL;
                 event.target_changes = changes;
                 event.keeps_ids = true;

@@ -138,6 +138,9 @@ typedef struct HistoryEvent {
         CheckState state;
         HistoryIncident *incident;
         char *detail;
+        /* If detail says why a check has failed, these two have that as data: model/stored-reasons.h */
+        GPtrArray *reasons;
+        char *reason_kind;
         char *target_changes; /* of an outage: target_changes_text() */
         uint64_t since;
         uint64_t until;

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/history.h"
 #include "model/incident.h"
 #include "model/to-phrase.h"
 
@@ -109,6 +110,8 @@ StoredReasons stored_reasons_of(const ObjectType *type, void *object) {
                 return MEMBERS_OF((Transition *) object, DETAIL_MAX_BYTES, REASONS_MAX_BYTES);
         if (type == &past_down_type)
                 return MEMBERS_OF((PastDown *) object, PAST_DETAIL_MAX_BYTES, PAST_REASONS_MAX_BYTES);
+        if (type == &history_event_type)
+                return MEMBERS_OF((HistoryEvent *) object, DETAIL_MAX_BYTES, REASONS_MAX_BYTES);
         return (StoredReasons){};
 }
 
@@ -190,6 +193,9 @@ void stored_reasons_word(const ObjectType *type, void *object) {
         } else if (type == &notice_type) {
                 FOREACH (NoticeItem, item, ((Notice *) object)->items)
                         word_object(&transition_type, item->transition);
+        } else if (type == &history_entry_type) {
+                FOREACH (HistoryEvent, event, ((HistoryEntry *) object)->events)
+                        word_object(&history_event_type, event);
         } else
                 word_object(type, object);
 }

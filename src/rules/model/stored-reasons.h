@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How a CheckStatus, a Transition and a PastDown keep the reasons of a failure. Their records have one of
- * three forms:
+/* How a CheckStatus, a Transition, a PastDown and a HistoryEvent keep the reasons of a failure. Their
+ * records have one of three forms:
  *
  *   "reason_kind": "job-failed", "reasons": [{"kind": "job-failed", "status": 3}]
  *   "reason_kind": "connection-refused", "detail": "connection refused"
@@ -11,7 +11,8 @@
  * The first is the rule from level 13 on. Each node words it when it decodes the record, so the object
  * always has a detail. The second is short for one reason with only a kind and a text. Most failures of
  * probes are such, and a list for each would cost too much memory in a mass outage. The third has no
- * `reason_kind`. It is written at LEVEL_MIN, and former/reasons.h reads it. */
+ * `reason_kind`. It is written at LEVEL_MIN, and former/reasons.h reads it. In the history, that form has
+ * only the sentence. */
 
 #include "model/check.h"
 #include "model/reason.h"

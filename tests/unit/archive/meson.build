@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
         ['archive-damage', files('test-damage.c'), [cluster_dep, shell_dep]],
-        ['archive-database', files('test-database.c'), [shell_dep, declare_dependency(link_args: '-Wl,--wrap=object_find_newer')]],
+        ['archive-database', files('test-database.c'), shell_dep],
 ]

@@ -472,24 +472,11 @@ static void test_import_after_unfinished_one(Fixture *f, const void *data) {
         g_assert_cmpuint(change->since, ==, 800);
 }
 
-/* The test takes this kind of event for one of this release, so that it outlasts each move of the levels. */
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker chooses these names */
-const Field *__real_object_find_newer(const ObjectType *type, const void *object, uint64_t level);
-const Field *__wrap_object_find_newer(const ObjectType *type, const void *object, uint64_t level);
-
-const Field *__wrap_object_find_newer(const ObjectType *type, const void *object, uint64_t level) {
-        if (level < LEVEL_OWN && type == &history_entry_type)
-                FOREACH (const HistoryEvent, event, ((const HistoryEntry *) object)->events)
-                        if (event->kind == HISTORY_UPGRADE)
-                                return object_field(&history_event_type, "kind");
-        return __real_object_find_newer(type, object, level);
-}
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
-
 /* Nodes of LEVEL_MIN could not copy such entries. */
 static void test_import_waits_for_the_level(Fixture *f, const void *data) {
         static const char export[] = "{\"quptime_history\":1,\"next\":2,\"until\":1000}\n"
-                                     "{\"number\":1,\"at\":900,\"events\":[{\"kind\":\"upgrade\"}]}\n";
+                                     "{\"number\":1,\"at\":900,\"events\":[{\"kind\":\"state\","
+                                     "\"check\":\"web\",\"reason_kind\":\"timeout\"}]}\n";
         const History history = { .first = 1000, .next = 1000, .since = START, .until = START };
         _cleanup_(import_freep) Import *early = import_new(&history, LEVEL_MIN),
                                        *late = import_new(&history, LEVEL_OWN);
