@@ -1081,6 +1081,8 @@ MUTANTS = {
         "consensus/batch.c", "value = catch_up(c);", "value = g_queue_is_empty(&c->queue) ? catch_up(c) : NULL;"),
     "stored comparisons are not repaired": (
         "core/level.c", "value_level(value) == LEVEL_UNRECORDED &&", "false &&"),
+    "an entry that holds becomes a comparison": (
+        "former/comparisons.c", "|| entries_hold(value, check)", ""),
     "the level rises before the last comparison is repaired": (
         "core/level.c", "== CHANGES_BATCHED_MAX) return false;", "== CHANGES_BATCHED_MAX) return true;"),
     "a follower sends the known nodes below their level": (
