@@ -4,8 +4,8 @@
 /* An import of 1.7.0 stored a comparison such as "status != error" in Check.json. There it means that the
  * key "status !" has the value " error", so the check is down while its target works.
  *
- * The repair depends on the state of the check, so it is an edit by the master, and no reader. It must happen
- * only once: a later outage would make a correct entry look like such a comparison. */
+ * The repair depends on the state of the check, so it is an edit by the master, and no reader. It must
+ * happen only once: a later outage would make a correct entry look like such a comparison. */
 
 #include "cluster/change.h"
 #include "cluster/value.h"

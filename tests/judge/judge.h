@@ -9,7 +9,7 @@
 
 #include <glib.h>
 
-#define MINUTES(n) ((n) *60)
+#define MINUTES(n) ((n) * 60)
 #define PLAY_MAX MINUTES(600)
 #define AFTERMATH MINUTES(90) /* no play and no clause goes further beyond the last event */
 #define N_LEVELS 3

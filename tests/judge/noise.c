@@ -24,13 +24,11 @@ typedef struct Noise {
 } Noise;
 
 /* The first level knows of a finding by then, and the second does not. */
-#define ACK(minute)                                                                                         \
-        { MINUTES(minute) + 170, MINUTES(minute) + 171, ACKNOWLEDGING }
+#define ACK(minute) { MINUTES(minute) + 170, MINUTES(minute) + 171, ACKNOWLEDGING }
 #define EVERY(minutes) .every = MINUTES(minutes), .times = SHIFT / MINUTES(minutes)
 #define TURNS(minutes) FROM_TO(0, minutes), EVERY(2 * (minutes))
 #define PILES_UP 0, SHIFT, EVERY(5), .piles_up = true
-#define FOR_NUMBERS                                                                                         \
-        { 8 + NEW_NUMBERS, NEW_NUMBERS, NEW_NUMBERS }
+#define FOR_NUMBERS { 8 + NEW_NUMBERS, NEW_NUMBERS, NEW_NUMBERS }
 #define TIMER "backup.service: exit status 1"
 #define FIGURE "the mail queue has # messages"
 

@@ -15,10 +15,8 @@ typedef struct Story {
         int n_incidents;
 } Story;
 
-#define BLIP(at)                                                                                            \
-        { at, (at) + 3, SITE_IS_FLAKY }
-#define HANG(at)                                                                                            \
-        { at, (at) + 130, SITE_HANGS }
+#define BLIP(at) { at, (at) + 3, SITE_IS_FLAKY }
+#define HANG(at) { at, (at) + 130, SITE_HANGS }
 
 static const Story stories[] = {
         { "server/full-disk", { { FROM_TO(0, 20), .finding = DISK_FINDING } } },

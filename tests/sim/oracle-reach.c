@@ -57,7 +57,7 @@ static void none_has_lost(Sim *sim, const Value *before, const Value *after, con
                                                          ->revision)
                 return;
         for (char *const *node_id = old->nodes; *node_id; node_id++)
-                if (value_peer(after, *node_id) && !(new &&strv_has(new->nodes, *node_id)))
+                if (value_peer(after, *node_id) && !(new && strv_has(new->nodes, *node_id)))
                         sim_fail(sim, "%s loses its vote on %s", *node_id, old->check_id);
 }
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* A cluster of the last release is upgraded host by host during the faults, and some hosts go back. A node
- * of the last release is this core, except that its hello says LEVEL_MIN, and it never raises the level above
- * that. Some clusters begin without the record of their level, as those of all releases up to 1.8.0 do. */
+ * of the last release is this core, except that its hello says LEVEL_MIN, and it never raises the level
+ * above that. Some clusters begin without the record of their level, as those of all releases up to 1.8.0
+ * do. */
 
 #include "core/state.h"
 #include "sim.h"

@@ -194,7 +194,8 @@ static Cause cause_of(const char *error) {
                 { "Permission denied (", CAUSE_REJECTED },
                 { "Too many authentication failures", CAUSE_REJECTED },
                 { "Host key verification failed", CAUSE_HOST_KEY },
-                { "Could not resolve hostname", CAUSE_NAME }, { "Network is unreachable", CAUSE_NO_NETWORK },
+                { "Could not resolve hostname", CAUSE_NAME },
+                { "Network is unreachable", CAUSE_NO_NETWORK },
                 { "systemd-stdio-bridge", CAUSE_NO_BRIDGE }, /* each shell has its own "not found" */
         };
 

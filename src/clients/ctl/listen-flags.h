@@ -7,13 +7,17 @@
 #include "ctl/options.h"
 
 #define BIND_FLAG                                                                                           \
-        {                                                                                                   \
-                .name = "bind", .type = FLAG_TEXT, .value = "ADDRESS", .standard = BIND_DEFAULT,            \
-                .field = "bind", .help = "Listen on this address"                                           \
-        }
+        { .name = "bind",                                                                                   \
+                .type = FLAG_TEXT,                                                                          \
+                .value = "ADDRESS",                                                                         \
+                .standard = BIND_DEFAULT,                                                                   \
+                .field = "bind",                                                                            \
+                .help = "Listen on this address" }
 
 #define PORT_FLAG                                                                                           \
-        {                                                                                                   \
-                .name = "port", .type = FLAG_NUMBER, .value = "PORT",                                       \
-                .standard = G_STRINGIFY(PORT_DEFAULT), .field = "port", .help = "Listen on this port"       \
-        }
+        { .name = "port",                                                                                   \
+                .type = FLAG_NUMBER,                                                                        \
+                .value = "PORT",                                                                            \
+                .standard = G_STRINGIFY(PORT_DEFAULT),                                                      \
+                .field = "port",                                                                            \
+                .help = "Listen on this port" }

@@ -127,11 +127,19 @@ bool host_is_own(const char *host) {
  * rules out ts.net, where Tailscale also publishes sites. Such a name is private only by its address. */
 static bool is_in_private_domain(const char *name) {
         static const char *const domains[] = {
-                "corp", "home", "internal", "intranet", "lan", "private", /* RFC 6762 appendix G */
-                "local", "home.arpa",                                     /* RFC 6762, RFC 8375 */
-                "d.f.ip6.arpa",                                           /* the PTR records of fd00::/8 */
-                "localdomain", "docker", "svc",                           /* no top-level domains */
-                "fritz.box",                                              /* each such router answers it */
+                "corp",
+                "home",
+                "internal",
+                "intranet",
+                "lan",
+                "private", /* RFC 6762 appendix G */
+                "local",
+                "home.arpa",    /* RFC 6762, RFC 8375 */
+                "d.f.ip6.arpa", /* the PTR records of fd00::/8 */
+                "localdomain",
+                "docker",
+                "svc",       /* no top-level domains */
+                "fritz.box", /* each such router answers it */
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(domains); i++)

@@ -414,10 +414,10 @@ static bool judge_op(Plan *plan, const DeltaOp *op) {
                 return judge_window(plan, old, new);
 
         /* A removed check takes its state along, and an acknowledgement changes the other two kinds. */
-        if (op->kind == RECORD_STATUS && !new &&g_strcmp0(op->id, plan->answer->object_id) == 0)
+        if (op->kind == RECORD_STATUS && !new && g_strcmp0(op->id, plan->answer->object_id) == 0)
                 return true;
-        if (op->kind == RECORD_INCIDENT &&
-                        new &&sees_check(plan, ((const Incident *) new)->transition->check->id))
+        if (op->kind == RECORD_INCIDENT && new &&
+                        sees_check(plan, ((const Incident *) new)->transition->check->id))
                 return true;
         if (op->kind == RECORD_BEAT && sees_check(plan, op->id))
                 return true;

@@ -99,7 +99,7 @@ static bool may_select_other_tags(const Value *before, const Value *after) {
 
         record_walk_init(&walk, before, after, RECORD_PAGE);
         while (record_walk_next(&walk))
-                if (walk.new &&selects_by_tag(walk.new->object))
+                if (walk.new && selects_by_tag(walk.new->object))
                         return true;
         return false;
 }

@@ -125,9 +125,9 @@ static bool refuse_changes_below_level_min(Host *host, const CoreEffect *effect)
 /* The follower asks while there is no master, so its change waits for the new one. */
 static void test_no_change_comes_first(void) {
         Change *change = change_copy(&(Change){ .id = "early",
-                .kind = CHANGE_ADD,
-                .object_kind = "check",
-                .body = "{\"name\":\"first\",\"type\":\"beat\",\"every\":\"1h\"}" });
+                        .kind = CHANGE_ADD,
+                        .object_kind = "check",
+                        .body = "{\"name\":\"first\",\"type\":\"beat\",\"every\":\"1h\"}" });
 
         begin_behind();
         cluster_options.intercept = refuse_changes_below_level_min;
@@ -361,7 +361,8 @@ static void test_never_falls(void) {
 /* ---- a new field ---- */
 
 #define TOO_NEW                                                                                             \
-        "The setting \"noindex\" needs all nodes to be upgraded from " LEVEL_MIN_VERSION ". Nothing was changed. "   \
+        "The setting \"noindex\" needs all nodes to be upgraded from " LEVEL_MIN_VERSION                    \
+        ". Nothing was changed. "                                                                           \
         "Run \"quctl doctor\" to see which node is missing."
 
 static bool has_noindex(const ObjectType *type, const void *object) {

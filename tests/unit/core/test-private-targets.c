@@ -570,7 +570,8 @@ static void test_votes_begin_again(void) {
 
 /* ---- below LEVEL_2_0 ---- */
 
-/* A follower must choose the voters as its master of 2.0.0 does, which waits for no node to reach the target. */
+/* A follower must choose the voters as its master of 2.0.0 does, which waits for no node to reach the
+ * target. */
 static void test_no_earned_votes_below_their_level(void) {
         prepare(0);
         cluster_begin_at_level(3, LEVEL_UNRECORDED);
@@ -625,8 +626,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/private-targets/tries-become-rare", test_tries_become_rare);
         g_test_add_func("/private-targets/join-during-outage", test_join_during_outage);
         g_test_add_func("/private-targets/votes-begin-again", test_votes_begin_again);
-        g_test_add_func("/private-targets/not-earned-below-their-level", test_no_earned_votes_below_their_level);
-        g_test_add_func("/private-targets/earned-beside-a-dead-node", test_votes_are_earned_beside_a_dead_node);
+        g_test_add_func("/private-targets/not-earned-below-their-level",
+                        test_no_earned_votes_below_their_level);
+        g_test_add_func("/private-targets/earned-beside-a-dead-node",
+                        test_votes_are_earned_beside_a_dead_node);
         g_test_add_func("/private-targets/successor-during-outage", test_successor_during_outage);
         g_test_add_func("/private-targets/scope-of-the-name", test_scope_of_the_name);
         g_test_add_func("/private-targets/scope-reaches-the-master", test_scope_reaches_the_master);

@@ -5,7 +5,7 @@
 #include "probes/failed-login.h"
 #include "senders/session-protocol.h"
 
-#define SECONDS(n) ((usec_t) (n) *USEC_PER_SEC)
+#define SECONDS(n) ((usec_t) (n) * USEC_PER_SEC)
 
 static Reason outage = { .status = 500 };
 

@@ -3,8 +3,7 @@
 
 #include "verdict/lookup.h"
 
-#define SERVER(known, fresh)                                                                                \
-        { .reach = LOOKUP_REACH_##known, .replies[LOOKUP_FRESH] = LOOKUP_##fresh }
+#define SERVER(known, fresh) { .reach = LOOKUP_REACH_##known, .replies[LOOKUP_FRESH] = LOOKUP_##fresh }
 
 static void test_uplink(void) {
         static const struct {
