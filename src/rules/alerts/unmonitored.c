@@ -7,10 +7,12 @@
 #include "base/list.h"
 #include "base/majority.h"
 #include "cluster/voters.h"
-#include "model/reason.h"
+#include "model/stored-reasons.h"
 
 /* A node that only does not count for the quorum still probes and votes. */
-static bool still_votes(const GPtrArray *reasons) {
+static bool still_votes(const CheckStatus *status) {
+        g_autoptr(GPtrArray) reasons = stored_reasons_get(&check_status_type, status);
+
         return reasons_find(reasons, REASON_NODE_UNCOUNTED) || reasons_find(reasons, REASON_DISK_FAILING) ||
                reasons_find(reasons, REASON_NODE_REBOOTS);
 }
@@ -18,7 +20,7 @@ static bool still_votes(const GPtrArray *reasons) {
 static bool is_away(const Value *value, const char *node_id) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, node_id);
 
-        return status && status->state == CHECK_DOWN && !still_votes(status->reasons);
+        return status && status->state == CHECK_DOWN && !still_votes(status);
 }
 
 /* As Voters.mask. */

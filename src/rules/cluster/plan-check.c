@@ -119,7 +119,7 @@ static void end_run(Beat *beat, const Beat *report) {
         beat->delay = report->delay;
         beat->failed = report->failed;
         beat->exit_status = report->failed ? report->exit_status : 0;
-        beat->details_number = beat->number; /* both marks are for LEVEL_MIN */
+        beat->details_number = beat->number; /* former/reasons.c needs both marks */
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;
         beat->duration = beat->started_at > 0 && duration < RUN_MAX_USEC && !is_other_run ? duration : 0;
         beat->rescheduled_at = 0;

@@ -156,7 +156,7 @@ bool beats_take(Core *core, Instant now, const Change *change) {
 
         if (!watch->sending.beat && !watch->next.beat)
                 g_ptr_array_add(core->beats->busy, watch);
-        beat->number = beat->details_number = watch->last->number; /* the marks are for LEVEL_MIN */
+        beat->number = beat->details_number = watch->last->number; /* former/reasons.c needs the marks */
         g_free(beat->node_id);
         beat->node_id = g_strdup(core->node_id);
         beat->exit_number = beat->exit_status != 0 ? beat->number : 0;

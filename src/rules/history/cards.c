@@ -13,6 +13,7 @@
 #include "history/grouping.h"
 #include "model/beat.h"
 #include "model/page-data.h"
+#include "model/stored-reasons.h"
 
 #define DATED_ID_MIN UINT64_C(1000000000000) /* the year 2001 in milliseconds */
 
@@ -466,8 +467,9 @@ static int compare_urgency(const void *a, const void *b) {
 /* By the round that has taken the check down. */
 static OutageKind decided_kind(const Value *value, const char *check_id) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+        g_autoptr(GPtrArray) reasons = status ? stored_reasons_get(&check_status_type, status) : NULL;
 
-        return status ? outage_kind_of_reasons(status->reasons) : OUTAGE_DOWN;
+        return status ? outage_kind_of_reasons(reasons) : OUTAGE_DOWN;
 }
 
 static Card *make_card(Survey *survey, const Group *group) {

@@ -29,7 +29,7 @@ typedef struct Beat {
         bool failed;
         char *message; /* beat_lines(), or the first findings */
         uint64_t exit_status; /* of a job that has failed; 0: not known */
-        /* Both repeat `number`. Only former/reasons.h and nodes at LEVEL_MIN read them. */
+        /* Both repeat `number`. Without them, former/reasons.c drops the exit status and the findings. */
         uint64_t exit_number, details_number;
         usec_t duration;       /* from the start to the last beat; 0: no start was reported */
         usec_t started_at;     /* of a run that has not ended; 0: none */

@@ -42,17 +42,21 @@ Reason *reason_condense(const Reason *reason, size_t max) {
         return reason_copy(&brief);
 }
 
-/* The first reason that has a kind. A site that is slow for one node and broken for another is not slow. */
+/* The first reason that has a kind. A site that is slow for one node and broken for another is not slow. An
+ * abstention does not explain a failure, so only reasons of the same sort as the first one count. */
 static const Reason *find_leading(const GPtrArray *reasons) {
-        const Reason *slow = nullptr;
+        const Reason *first = reasons->pdata[0];
+        bool is_slow = false;
 
         FOREACH (const Reason, reason, reasons) {
+                if (reason->abstains != first->abstains)
+                        continue;
                 if (reason->kind == REASON_TOO_SLOW)
-                        slow = slow ?: reason;
-                else if (reason->kind != REASON_OTHER || slow)
-                        return slow && reason->abstains ? slow : reason;
+                        is_slow = true;
+                else if (reason->kind != REASON_OTHER || is_slow)
+                        return reason;
         }
-        return reasons->pdata[0];
+        return first;
 }
 
 /* The joined reason counts the abstentions of the first one itself. */

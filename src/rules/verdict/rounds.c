@@ -208,6 +208,8 @@ static bool only_labels_its_text(const Reason *reason) {
                 return false;
         if (reason->kind == REASON_BAD_CERTIFICATE && reason->field) /* cluster/verified-server.c needs it */
                 return false;
+        if (reason->kind != REASON_OTHER && reason_fault(reason) != reason_fault(&(Reason){ reason->kind }))
+                return false; /* the kind alone would blame another party */
         return reason->text && !reason->quote && !reason->hint && !reason->subject && reason->status == 0;
 }
 

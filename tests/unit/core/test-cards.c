@@ -126,6 +126,40 @@ static void test_earlier_blip(void) {
         }
 }
 
+static bool is_slow;
+
+static bool probe_slow_site(Host *host, const CoreEffect *effect) {
+        const Observation slow = { .result = OBSERVATION_FAILED,
+                .detail = "too slow: took 2s",
+                .reason = &(Reason){ .kind = REASON_TOO_SLOW, .text = "too slow: took 2s" } };
+
+        if (effect->kind != CORE_PROBE)
+                return false;
+        core_probed(host->core, host_now(host), effect->number,
+                        is_slow ? observation_copy(&slow) : observation_new());
+        return true;
+}
+
+/* Between the first good probe and UP, only the stored status says why the check is down. */
+static void test_slow_site_is_never_called_down(void) {
+        cluster_options.intercept = probe_slow_site;
+        is_slow = true;
+        begin();
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'name':'shop','type':'http','target':'http://shop/','slower_than':'1s'}"));
+        cluster_play(5 * MINUTE);
+        g_assert_cmpint(cluster_state("shop"), ==, CHECK_DOWN);
+
+        is_slow = false;
+        for (unsigned i = 0; i < 300 && cluster_state("shop") == CHECK_DOWN; i++) {
+                g_assert_cmpstr(first_card()->title, ==, "shop is too slow");
+                cluster_play(SEC);
+        }
+        g_assert_cmpint(cluster_state("shop"), ==, CHECK_UP);
+        end();
+        cluster_options.intercept = NULL;
+}
+
 static void test_nothing_splits_a_card(void) {
         begin();
         job("cart", "503");
@@ -244,5 +278,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/cards/thirteen-servers", test_thirteen_servers);
         g_test_add_func("/cards/warning-of-other-cards", test_warning_of_other_cards);
         g_test_add_func("/cards/what-needs-a-person", test_what_needs_a_person_is_not_cut_off);
+        g_test_add_func("/cards/slow-site-is-never-called-down", test_slow_site_is_never_called_down);
         return g_test_run();
 }

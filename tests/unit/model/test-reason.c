@@ -163,6 +163,8 @@ static void test_condensed_summary(void) {
                 { { REASON_TOO_SLOW, .text = "a", .votes = 2 }, { .text = "b", .votes = 1 }, REASON_OTHER },
                 { { REASON_TOO_SLOW, .text = "a", .votes = 2 },
                                 { REASON_STALLED, .votes = 1, .abstains = true }, REASON_TOO_SLOW },
+                { { .text = "a", .votes = 2 }, { REASON_NO_ROUTE, .votes = 1, .abstains = true },
+                                REASON_OTHER },
                 { { REASON_NO_ROUTE, .votes = 2, .abstains = true },
                                 { REASON_STALLED, .votes = 1, .abstains = true }, REASON_NO_ROUTE },
         };
