@@ -172,7 +172,9 @@ typedef struct HistoryExport {
 } HistoryExport;
 DECLARE_OBJECT(HistoryExport, history_export);
 
-#define HISTORY_EXPORT_FORMAT 1
+#define HISTORY_EXPORT_FORMAT 2
+/* Its events have no reasons as data, so 2.0.0 can import it. From format 2, it would lose the causes. */
+#define HISTORY_EXPORT_FORMAT_WITH_SENTENCES 1
 #define HISTORY_EXPORT_END "{\"end\":true}"
 #define HISTORY_TEXT_BYTES (1024 * 1024)         /* a part ends with the line that reaches this size */
 #define HISTORY_TEXT_MAX_BYTES (4 * 1024 * 1024) /* of one part */

@@ -66,7 +66,13 @@ other_words = executable(
 test(
         'reasons',
         python,
-        args: ['-B', files('test_reasons.py'), 'test_a_master_with_other_words', 'test_a_follower_with_other_words'],
+        args: [
+                '-B',
+                files('test_reasons.py'),
+                'test_a_master_with_other_words',
+                'test_a_follower_with_other_words',
+                'test_a_record_blames_the_same_party_as_the_votes',
+        ],
         suite: ['integration'] + build_suites.get('versions', []),
         protocol: 'tap',
         timeout: 300,
@@ -76,7 +82,13 @@ test(
 test(
         'reasons-mixed',
         python,
-        args: ['-B', files('test_reasons.py'), 'test_a_master_of_the_last_release', 'test_a_follower_of_the_last_release'],
+        args: [
+                '-B',
+                files('test_reasons.py'),
+                'test_a_master_of_the_last_release',
+                'test_a_follower_of_the_last_release',
+                'test_the_last_release_refuses_an_export_with_data',
+        ],
         suite: 'release',
         protocol: 'tap',
         timeout: 1800,

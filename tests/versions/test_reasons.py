@@ -144,5 +144,28 @@ def test_a_follower_of_the_last_release():
     assert_releases_agree(leads=False)
 
 
+def test_the_last_release_refuses_an_export_with_data():
+    """It would import the outages without their causes."""
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        fail_job(node, "job")
+        stored_down(node, "job")
+        export = node.quctl("history", "export").stdout
+    with Cluster(1) as cluster:
+        cluster.nodes[0].programs = released.programs(released.LAST)
+        done = cluster.up().nodes[0].quctl("history", "import", "-", input=export, check=False)
+        assert done.returncode == 1 and "A newer quptime wrote this export" in done.stderr, done
+
+
+def test_a_record_blames_the_same_party_as_the_votes():
+    """The usual fault of "no-token" is the service's, but a failed probe blames the target."""
+    with Cluster(1, timing=TIMING) as cluster:
+        node = cluster.up().nodes[0]
+        run(node, "check add http api http://127.0.0.1:1/ --interval 1s --oauth-url http://127.0.0.1:1/token "
+                  "--oauth-client monitor --oauth-secret planted")
+        assert [(r["kind"], r["fault"]) for r in common_reasons(cluster, "api")] == [("no-token", "target")]
+        assert [reason["fault"] for reason in stored_status(node, "api")["reasons"]] == ["target"]
+
+
 if __name__ == "__main__":
     main(globals())

@@ -8,11 +8,13 @@
 #include "api/answer.h"
 #include "archive/entry-table.h"
 #include "base/text.h"
+#include "model/level.h"
 #include "wire/codec.h"
 
 typedef struct Exporting {
         Call *call;
         uint64_t before; /* the cursor: the number of the entry that was exported last; 0: none */
+        uint64_t format;
         Answer *answer;
 } Exporting;
 
@@ -104,7 +106,7 @@ static int run_export(HistoryDb *db, const History *history, void *userdata) {
 
         if (exporting->before == 0) {
                 codec_encode(&history_export_type,
-                                &(HistoryExport){ HISTORY_EXPORT_FORMAT, history->next, history->until,
+                                &(HistoryExport){ exporting->format, history->next, history->until,
                                                 db->cluster_id },
                                 text);
                 g_string_append_c(text, '\n');
@@ -143,6 +145,12 @@ static void on_exported(void *userdata, int r) {
         (void) answer_free(exporting->answer);
 }
 
+static uint64_t format_of(const Archive *archive) {
+        const bool has_only_sentences = value_level(archive_local(archive)->value) < LEVEL_2_1;
+
+        return has_only_sentences ? HISTORY_EXPORT_FORMAT_WITH_SENTENCES : HISTORY_EXPORT_FORMAT;
+}
+
 void archive_export(Archive *archive, const HistoryRequest *request, Call *call) {
         Exporting *exporting;
         uint64_t before = 0;
@@ -154,7 +162,7 @@ void archive_export(Archive *archive, const HistoryRequest *request, Call *call)
                 return;
         }
         exporting = g_new(Exporting, 1);
-        *exporting = (Exporting){ .call = call, .before = before };
+        *exporting = (Exporting){ .call = call, .before = before, .format = format_of(archive) };
         r = archive_query(archive, WORKER_TRANSFERS, run_export, on_exported, exporting);
         if (r < 0)
                 on_exported(exporting, r);

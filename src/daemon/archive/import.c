@@ -180,7 +180,7 @@ static int take_header(Import *import, HistoryDb *db, const char *line, char **r
                 line += strlen(BYTE_ORDER_MARK);
         if (codec_decode(&history_export_type, line, strlen(line), (void **) &import->header, NULL) < 0)
                 return FAIL(-EINVAL, reterr_text, "This is not the output of \"quctl history export\".");
-        if (import->header->quptime_history != HISTORY_EXPORT_FORMAT)
+        if (import->header->quptime_history > HISTORY_EXPORT_FORMAT)
                 return FAIL(-EINVAL, reterr_text, "A newer quptime wrote this export. Upgrade this node.");
 
         import->previous = import->header->next;
