@@ -17,7 +17,7 @@ jobs:
       matrix:
         part: [readme-root, readme-user, port, seeds, days, journeys, databases, api, bench]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0 # the test of older clients builds earlier releases

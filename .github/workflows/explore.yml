@@ -24,7 +24,7 @@ jobs:
           - name: packages
             command: tools/check-packages
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0 # the tests of upgrades build earlier releases

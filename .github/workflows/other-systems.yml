@@ -24,14 +24,14 @@ jobs:
           - tools/test --here --part sanitized
           - tools/test --here --part lint
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Install the tools
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends debootstrap debian-archive-keyring
-      - uses: actions/setup-node@v6 # for the linters and tests of the page
+      - uses: actions/setup-node@v7 # for the linters and tests of the page
         with:
           node-version: 26
       # The tests need Debian and root.
@@ -41,7 +41,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Build as in the README
@@ -67,7 +67,7 @@ jobs:
     env:
       CI: 'false' # an ordinary user skips some tests
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Run the demo

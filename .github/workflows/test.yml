@@ -22,10 +22,10 @@ jobs:
       matrix:
         part: [basic, lint, booted, plain, sanitized]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6 # for the linters and tests of the page
+      - uses: actions/setup-node@v7 # for the linters and tests of the page
         with:
           node-version: 26
       - name: Test in a minimal Debian 12
