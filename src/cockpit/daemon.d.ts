@@ -1058,9 +1058,7 @@ type PrivateCheck = {
     revision: number;
     kind:
         | "shared"
-        | "private"
-        | "down"
-        | "public";
+        | "private";
     nodes: string[];
 };
 

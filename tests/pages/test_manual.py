@@ -228,7 +228,7 @@ def test_other_markdown_is_refused() -> None:
 
 
 def test_the_installed_docs_have_no_dead_link() -> None:
-    assert (ROOT / "packaging/debian/quptime.docs").read_text().split() == ["README.md", "docs"]
+    assert (ROOT / "packaging/debian/quptime.docs").read_text().split() == ["README.md", "docs", "debian/compiler"]
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         shutil.copy(ROOT / "README.md", folder)

@@ -587,15 +587,15 @@ static bool is_fault_of_uplink(const Holds *holds, const AlertFailure *failure) 
 }
 
 /* The detail is the whole answer. */
-static void explain_failure(
-                const Holds *holds, const Alert *alert, const AlertFailure *failure, Transition *transition) {
+static void explain_failure(const Holds *holds, const Alert *alert, const AlertFailure *failure,
+                Transition *transition) {
         g_autoptr(GPtrArray) reasons = reasons_new();
         Reason *reason = answer_reason(alert, failure->answer, failure->reason);
 
         set_text(&reason->text, failure->answer);
         g_ptr_array_add(reasons, reason);
-        transition_set_reasons(
-                        transition, text_is_set(failure->answer) ? reasons : NULL, value_level(holds->value));
+        transition_set_reasons(transition, text_is_set(failure->answer) ? reasons : NULL,
+                        value_level(holds->value));
 }
 
 /* Notifications about alerts open no incident, or two alerts could report each other without end. And an

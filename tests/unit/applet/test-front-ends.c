@@ -107,6 +107,9 @@ static CheckInfo *new_check(char letter, unsigned number) {
         check->state = samples[i].state;
         check->since = NOW - USEC_PER_HOUR + number;
         check->detail = g_strdup(samples[i].detail);
+        if (letter == 's') /* a daemon sends these beside the sentence */
+                (void) reasons_add(&check->reasons,
+                                &(Reason){ .text = "no route", .abstains = true, .votes = 2 });
         check->instability = samples[i].instability;
         check->unstable_since = samples[i].instability != INSTABILITY_NONE ? NOW - USEC_PER_MINUTE : 0;
         check->unstable_until = samples[i].unstable_until;

@@ -305,7 +305,8 @@ static Value *first_value(const Peer *peer) {
         if (cluster.first_level == LEVEL_UNRECORDED)
                 delta_delete(delta, RECORD_LEVEL, "");
         else
-                delta_put_object(delta, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ cluster.first_level }));
+                delta_put_object(delta, RECORD_LEVEL,
+                                cluster_level_copy(&(ClusterLevel){ cluster.first_level }));
         return value_apply(value, delta);
 }
 
