@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
           fetch-depth: 0 # the test of older clients builds earlier releases
       - if: matrix.part == 'databases' || matrix.part == 'api'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - if: matrix.part == 'databases' || matrix.part == 'api'
