@@ -6,6 +6,7 @@
 #include "cluster.h"
 #include "display/incident.h"
 #include "model/beat.h"
+#include "model/reason.h"
 #include "wire/codec.h"
 
 #define TRIFLE "logrotate.service: failed"
