@@ -14,12 +14,10 @@ PROBES = ["site-a", "site-b", "site-c"]
 FAIL_ONE_REMOVAL = """
     const send = WebSocket.prototype.send;
     WebSocket.prototype.send = function (data) {
-        if (data.includes?.('"RemoveChecks"'))  // which the last release lacks
-            return send.call(this, data.replace("RemoveChecks", "Unknown"));
-        if (!data.includes?.('"RemoveCheck"') || !data.includes(id))
+        if (!data.includes?.('"RemoveChecks"'))
             return send.call(this, data);
         WebSocket.prototype.send = send;
-        return send.call(this, data.replace("RemoveCheck", "Unknown"));
+        return send.call(this, data.replace("RemoveChecks", "Broken"));
     };"""
 
 
@@ -138,11 +136,12 @@ def test_a_form_changes_the_checks_that_it_names_or_fails() -> None:
         page.click("Remove")
         page.sees("c2, c3, c4, c105", "dialog")
         node.quctl("check", "remove", "c3")
-        page.run(FAIL_ONE_REMOVAL, id=checks(node)["c105"]["id"])
+        page.run(FAIL_ONE_REMOVAL)
         page.click("Remove")
-        page.sees("Removed 2 checks. Stopped at c105", "dialog")
+        page.sees("Broken", "dialog")
+        assert {"c2", "c4", "c105"} <= checks(node).keys()
         page.submit("Remove")
-        page.sees("Removed 1 check.", "#messages")
+        page.sees("Removed 3 checks.", "#messages")
         assert len(checks(node)) == 105 and not page.exceptions, page.exceptions
 
 

@@ -49,7 +49,8 @@ def stored_down(node, name):
 
 
 def cause_in_history(node, name):
-    return wait_for(f"the row of {name}", lambda: [row["cause"] for row in output(node, "history", name) if row["check"]])[0]
+    rows = wait_for(f"the row of {name}", lambda: [row for row in output(node, "history", name) if row["check"]])
+    return rows[0]["cause"]
 
 
 def shown_reasons(node, name):

@@ -654,7 +654,7 @@ def test_a_node_with_a_check_is_never_added():
 
 
 def test_subscribers_get_nothing_from_the_upgrade():
-    """The release before the last has rewritten entries after each of these edits, and dropped the year of the window."""
+    """1.8.0 has rewritten entries after each of these edits, and dropped the year of the window."""
     year = time.gmtime().tm_year + 1
     with cluster_of(TOO_OLD, n=1) as cluster:
         (node,) = cluster.nodes
