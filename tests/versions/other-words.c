@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Linked into a daemon with --wrap, this words a failed job as a later release might. The calls within
- * model/to-phrase.c are not wrapped, so the texts of the property Reasons keep today's words. */
+/* Linked into a daemon with --wrap, this words a failed job as a later release might. Only some
+ * linkers also wrap the calls within model/to-phrase.c, so the texts of the property Reasons may have either
+ * words. */
 
 #include "model/to-phrase.h"
 

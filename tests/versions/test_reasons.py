@@ -88,8 +88,9 @@ def with_other_words(cluster):
 def assert_words_do_not_matter(leads):
     with mixed_cluster(with_other_words, leads) as (cluster, other):
         fail_job(other, "job")
-        assert_job_has_failed(cluster, "job")
         for node in cluster.nodes:
+            shown = wait_for(f"the reasons on {node.name}", lambda node=node: shown_reasons(node, "job"))
+            assert [(reason["kind"], reason["status"]) for reason in shown] == [("job-failed", EXIT_STATUS)], shown
             for stored in stored_status(node, "job"), stored_down(node, "job"):
                 assert "detail" not in stored, stored
                 assert stored["reasons"] == [{"kind": "job-failed", "quote": LOG, "status": EXIT_STATUS}], stored
