@@ -30,7 +30,7 @@ static Change *edit_to(const Check *sorted) {
 }
 
 GPtrArray *former_comparisons_edits(const Value *value) {
-        GPtrArray *edits = object_list_new(&change_type);
+        GPtrArray *edits = g_ptr_array_new_with_free_func(change_free_item);
         size_t n;
         Record *const *records = value_slice(value, RECORD_CHECK, &n);
 

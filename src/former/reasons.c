@@ -21,10 +21,10 @@ static bool give_sentence(const GPtrArray *reasons, const char *detail) {
 
 /* A list that has only the sentence would cost memory, and say nothing. */
 static void recover(const char *detail, CheckKind kind, GPtrArray **reasons) {
-        g_clear_pointer(reasons, g_ptr_array_unref);
+        reasons_clear(reasons);
         *reasons = reasons_from_phrase(detail, kind);
         if (*reasons && reason_equal((*reasons)->pdata[0], &(Reason){ .text = (char *) detail }))
-                g_clear_pointer(reasons, g_ptr_array_unref);
+                reasons_clear(reasons);
 }
 
 static void read_failure(const ObjectType *type, void *object, CheckKind kind) {

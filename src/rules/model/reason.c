@@ -157,6 +157,12 @@ GPtrArray *reasons_new(void) {
         return g_ptr_array_new_full(/* reserved_size= */ 1, reason_free_item);
 }
 
+void reasons_clear(GPtrArray **reasons) {
+        if (*reasons)
+                g_ptr_array_set_free_func(*reasons, reason_free_item);
+        g_clear_pointer(reasons, g_ptr_array_unref);
+}
+
 GPtrArray *reasons_copy(const GPtrArray *reasons) {
         GPtrArray *copy = NULL;
 

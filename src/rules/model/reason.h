@@ -135,7 +135,8 @@ size_t reason_size(const Reason *reason); /* an upper bound of its JSON; G_MAXIN
 
 /* ---- lists, for what several nodes say; NULL is an empty one ---- */
 
-GPtrArray *reasons_new(void); /* frees its elements */
+GPtrArray *reasons_new(void);            /* frees its elements */
+void reasons_clear(GPtrArray **reasons); /* also for the field of an object, whose list frees no element */
 GPtrArray *reasons_copy(const GPtrArray *reasons);
 /* Appends a copy, and returns it. Creates the list if necessary. */
 Reason *reasons_add(GPtrArray **reasons, const Reason *reason);

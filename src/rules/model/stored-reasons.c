@@ -143,7 +143,7 @@ void stored_reasons_set(StoredReasons stored, const GPtrArray *reasons, uint64_t
         assert(!reasons || reasons != *stored.reasons);
 
         g_clear_pointer(stored.kind, g_free);
-        g_clear_pointer(stored.reasons, g_ptr_array_unref);
+        reasons_clear(stored.reasons);
         *stored.reasons = fit(reasons, stored.reasons_max, stored.detail_max);
         word(stored);
         if (!*stored.reasons)
@@ -152,7 +152,7 @@ void stored_reasons_set(StoredReasons stored, const GPtrArray *reasons, uint64_t
                 *stored.kind = g_strdup(
                                 reason_kind_to_string(((Reason *) (*stored.reasons)->pdata[0])->kind));
         if (fits_short_form(stored))
-                g_clear_pointer(stored.reasons, g_ptr_array_unref);
+                reasons_clear(stored.reasons);
 }
 
 GPtrArray *stored_reasons_get(const ObjectType *type, const void *object) {

@@ -301,7 +301,7 @@ void verdict_merge_view(Verdict *verdict, CheckView *view_consumed, usec_t now_u
                 return;
 
         if (has_unknown_kind(view->reasons)) /* the master's sentence says more than this node could */
-                g_clear_pointer(&view->reasons, g_ptr_array_unref);
+                reasons_clear(&view->reasons);
         former_reasons_read_summary(view->detail, votes->check->type, &view->reasons);
         (void) packed_view_free(votes->pushed);
         votes->pushed = packed_view_new(view);
