@@ -878,6 +878,7 @@ static int trouble_before(const Trial *trial, const Line *news) {
                 if (trial->what == SERVER && t > 0 &&
                                 (trial->day->server[t] & ~trial->day->server[t - 1] & SERVER_IS_SILENT))
                         is_acknowledged = false; /* that was about a finding */
+                /* NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): no second is negative */
                 if (trial->what == SERVER && (trial->day->server[t] & FINDING_BEGINS))
                         is_acknowledged = false; /* above_quota() judges a finding that returns */
                 n += is(trial, MAY_BE_DOWN, t) && !is_acknowledged;
@@ -1076,6 +1077,7 @@ static int end_is_due(const Trial *trial, const Line *news) {
 
         if (news->verb == EXPIRING || due >= trial->end)
                 return trial->end;
+        /* NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): only an alert gets ALERT FAILING */
         return trial->arrives_by[news->verb == ALERT_FAILING ? (int) trial->what - FIRST_ALERT : news->level]
                                 [due];
 }

@@ -126,6 +126,7 @@ static void find_unconfirmed(Trial *trial) {
         bool will_be_missing = false;
 
         for (int t = trial->end - 1; t >= 0; t--) {
+                /* NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): a trial ends within PLAY_MAX */
                 const unsigned facts = trial->day->server[t];
                 /* While the cluster is away, and until the next look, a missing report says nothing. */
                 const bool is_missed = (facts & REPORT_IS_MISSING) &&

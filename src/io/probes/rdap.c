@@ -119,6 +119,7 @@ static bool has_status(JsonNode *root, const char *name) {
         for (unsigned i = 0; (status = element(member(root, "status"), i)); i++) {
                 const char *given = string(status), *wanted = name;
 
+                /* NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): no letter equals the final NUL */
                 for (; *wanted && (*wanted == ' ' || g_ascii_tolower(*given) == *wanted); wanted++)
                         given += *wanted != ' ' || *given == ' ';
                 if (!*wanted && !*given)

@@ -62,10 +62,10 @@ char *node_repeat_advice(const Peer *node, const char *name, const char *adverti
 }
 
 bool node_has_numbered_name(const Peer *old, const Peer *node) {
-        const char *dash = strrchr(node->name ?: "", '-');
+        const char *name = node->name ?: "", *dash = strrchr(name, '-');
 
-        return dash && text_is_set(old->name) && strlen(old->name) == (size_t) (dash - node->name) &&
-               g_str_has_prefix(node->name, old->name) &&
+        return dash && text_is_set(old->name) && strlen(old->name) == (size_t) (dash - name) &&
+               g_str_has_prefix(name, old->name) &&
                g_ascii_string_to_unsigned(dash + 1, 10, 2, PEERS_MAX, NULL, NULL);
 }
 
