@@ -390,6 +390,8 @@
       - detail, unstable_detail, dissent (s): as in org.quptime1.Check
       - only_from (s): the nodes that alone reach a private target, separated by commas; see ListPrivateChecks()
       - down_needs_all (b): no node has reached the target yet, so DOWN needs a failure on every node
+      - each_host (b): each node probes its own host, so one failure is DOWN, and majority is the number of voters
+      - withholds_secret (b): some nodes may not try the target, because another machine could get the check's secret
       - voters_note (s): sentences that say which nodes vote on a private target, and why the others do not
 
       Each row of votes (aa{sv}) describes one voter:

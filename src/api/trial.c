@@ -62,17 +62,18 @@ void trial_conclude(Trial *trial) {
         const unsigned total = count_voters(trial), majority = majority_of(total);
         const unsigned n_ok = count_votes(trial, OBSERVATION_OK);
         const unsigned n_failed = count_votes(trial, OBSERVATION_FAILED);
-        g_autofree char *nodes = nodes_text(MAX(n_ok, n_failed), total);
+        const bool one_host_fails = trial->each_host && n_failed > 0 && !trial->down_needs_all;
+        g_autofree char *nodes = nodes_text(one_host_fails ? n_failed : MAX(n_ok, n_failed), total);
 
         g_free(trial->text);
-        if (n_ok >= majority) {
+        if (n_ok >= (trial->each_host ? MAX(total, 1) : majority)) {
                 trial->state = CHECK_UP;
                 trial->text = g_strdup_printf("The probe succeeded%s.", nodes);
         } else if (n_failed >= majority && n_failed < total && trial->down_needs_all) {
                 trial->state = CHECK_UNKNOWN;
                 trial->text = g_strdup_printf("There is no verdict. The probe failed%s: %s. " UNREACHED_NOTE,
                                 nodes, best_failure(trial));
-        } else if (n_failed >= majority) {
+        } else if (n_failed >= majority || one_host_fails) {
                 trial->state = CHECK_DOWN;
                 trial->text = g_strdup_printf("The probe failed%s: %s.", nodes, best_failure(trial));
         } else {

@@ -17,6 +17,7 @@ typedef struct Trial {
         char *only_from;     /* as in Explanation */
         char *voters_note;   /* likewise */
         bool down_needs_all; /* likewise; only trial_conclude() reads it, so it is not sent */
+        bool each_host;      /* the same */
 } Trial;
 DECLARE_OBJECT(Trial, trial);
 

@@ -603,6 +603,8 @@ type Explanation = {
     dissent: string;
     only_from: string;
     down_needs_all: boolean;
+    each_host: boolean;
+    withholds_secret: boolean;
     voters_note: string;
     votes: ExplainedVote[];
     phase: string;

@@ -116,7 +116,7 @@ def test_a_join_names_the_checks_of_the_own_host():
     with netns.Network(2) as network, Cluster(2, addresses=network.addresses, namespaces=network.names) as cluster:
         first, second = cluster.nodes
         start_alone(first, second)
-        first.quctl("check", "add", "tcp", "local", "localhost:1", "--interval=1h")
+        first.quctl("check", "add", "exec", "local", "check_backups", "--interval=1h")
         with page_of(first) as page:
             upkeep.add(page, second.quctl("-q", "node", "token").stdout, second.advertise, "bravo")
             page.sees("Each node probes its own host for check local", "dialog")

@@ -57,6 +57,7 @@ static CheckState show_votes(
                                                                                                : &silent));
         }
         trial->down_needs_all = explanation->down_needs_all;
+        trial->each_host = explanation->each_host;
         trial->voters_note = g_strdup(explanation->voters_note);
         trial_conclude(trial);
         trial_show(context, trial);

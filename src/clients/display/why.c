@@ -143,6 +143,9 @@ static void add_last_change(Page *page) {
 static void add_voters_note(Page *page) {
         if (text_is_set(page->e->voters_note))
                 line_add(add_label(page, "voters"), COLOR_NONE, page->e->voters_note);
+        if (page->e->withholds_secret)
+                line_add(add_label(page, "hint"), COLOR_DIM,
+                                "the nodes in --nodes always probe; with verified TLS, all nodes try");
         if (page->e->down_needs_all)
                 line_add(add_label(page, "voters"), COLOR_NONE, UNREACHED_NOTE);
 }
@@ -325,6 +328,11 @@ static void add_rule(Page *page) {
                                 interval, timeout, fresh);
         if (e->voters == 0)
                 return;
+        if (e->each_host)
+                return line_printf(lines_add(page->lines), COLOR_NONE,
+                                "The state changes after %" G_GUINT64_FORMAT
+                                " rounds agree, %s apart. DOWN needs one node that fails in all of them.",
+                                e->rounds_needed, delay);
         line_printf(lines_add(page->lines), COLOR_NONE,
                         "The state changes after %" G_GUINT64_FORMAT
                         "%s rounds agree, %s apart. Each round needs %" G_GUINT64_FORMAT

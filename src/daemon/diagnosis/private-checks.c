@@ -45,7 +45,7 @@ void private_checks_ask(const LocalNode *local, Call *call) {
 }
 
 static bool is_unreached(const Value *planned, const Check *check, TargetPlace place, Earned earned) {
-        return votes_are_earned(planned) && (place == PLACE_PRIVATE || place == PLACE_BY_ADDRESS) &&
+        return votes_are_earned(planned) && (place_is_private(place) || place == PLACE_BY_ADDRESS) &&
                earned.nodes == 0 && !check_reach(planned, check);
 }
 
@@ -71,5 +71,6 @@ void private_checks_judge_trial(const Value *planned, const Check *check, Trial 
         nodes = reached_only_from(planned, check, earned);
         trial->only_from = nodes ? g_strjoinv(",", nodes) : NULL;
         trial->down_needs_all = is_unreached(planned, check, place, earned);
+        trial->each_host = place_is_each_host(place);
         trial->voters_note = voters_note(planned, check, earned);
 }

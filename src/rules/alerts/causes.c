@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/causes.h"
 
-#include "cluster/voters.h"
+#include "cluster/each-host.h"
 #include "verdict/ballot.h"
 
 #define LOOK_AGAIN_USEC USEC_PER_MINUTE /* a voter that votes again causes no pass by itself */
@@ -32,6 +32,8 @@ static bool knows_outage(Holds *holds, const Alert *alert, const char *node_id, 
 
 bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check) {
         Voters voters = check_voters(holds->value, check);
+        const size_t n_needed =
+                        check_is_of_each_host(holds->value, check) ? voters.n : majority_of(voters.n);
         size_t n_known = 0;
 
         for (size_t i = 0; i < value_n_voters(holds->value); i++) {
@@ -43,7 +45,7 @@ bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check) {
                                 verdict_lacks_vote(holds->master->verdict, check->id, node_id,
                                                 holds->master->boottime));
         }
-        if (n_known == 0 || voters.n - n_known >= majority_of(voters.n))
+        if (n_known == 0 || voters.n - n_known >= n_needed)
                 return false;
         holds_wake_at(holds, usec_add(holds->now, MIN(LOOK_AGAIN_USEC, holds->timing->grace)));
         return true;

@@ -11,6 +11,7 @@
 #include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/each-host.h"
 #include "cluster/voter-words.h"
 #include "cluster/voters.h"
 #include "delivery/notices.h"
@@ -118,7 +119,9 @@ static void fill_rule(Explanation *e, const ExplanationSources *from) {
         e->rounds_needed = from->judgement->needed;
         e->voters = n_voters;
         e->missing_nodes = missing_nodes(from->value, from->check);
-        e->majority = majority_of(n_voters);
+        e->each_host = check_is_of_each_host(from->value, from->check);
+        e->majority = e->each_host ? n_voters : majority_of(n_voters);
+        e->withholds_secret = check_fences_nodes(from->value, from->check, from->judgement->earned);
         e->steady_probes = STEADY_PROBES;
         e->only_from = only_from ? g_strjoinv(",", only_from) : NULL;
         e->voters_note = voters_note(from->value, from->check, from->judgement->earned);

@@ -163,15 +163,29 @@ static const Period *last_selecting(const Holds *holds, const Check *check) {
         return last;
 }
 
+/* Of the last periods of the check's hosts, the one that ends first. NULL: one of them has none. */
+static const Period *last_on_all_hosts(const Holds *holds, const Check *check) {
+        const uint64_t hosts = holds->periods->len > 0 ? check_hosts(holds->value, check) : 0;
+        const Period *first = NULL;
+
+        for (size_t i = 0; hosts != 0 && i < value_n_voters(holds->value); i++) {
+                const Check *node;
+                const Period *last;
+
+                if (!(hosts >> i & 1))
+                        continue;
+                node = check_of_node(holds->value, i);
+                last = node ? last_selecting(holds, node) : NULL;
+                if (!last)
+                        return NULL;
+                first = first && first->end <= last->end ? first : last;
+        }
+        return first;
+}
+
 /* period_reaches(), by the index. */
 static const Period *last_reaching(const Holds *holds, const Check *check) {
-        const Check *node = holds->periods->len > 0 ? check_sole_node(holds->value, check) : NULL;
-        const Period *of_node = node ? last_selecting(holds, node) : NULL;
-        const Period *last = last_selecting(holds, check);
-
-        if (of_node && check_runs_on_its_node(check))
-                last = later_of(last, of_node);
-        return last;
+        return later_of(last_selecting(holds, check), last_on_all_hosts(holds, check));
 }
 
 static const Period *unless_over(Holds *holds, const Period *last, usec_t longer) {

@@ -54,9 +54,11 @@ Transition *transition_from_status(const Value *value, const Check *check, const
 static char *voter_names(const Value *value, const Check *check) {
         g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
         g_autoptr(GString) names = g_string_new(NULL);
+        const Reachers *reach = check_reach(value, check);
+        char *const *failed = reach && reach->failed && *reach->failed ? reach->failed : NULL;
 
         FOREACH (const Peer, peer, peers)
-                if (votes_on_check(value, check, peer->node_id))
+                if (failed ? strv_has(failed, peer->node_id) : votes_on_check(value, check, peer->node_id))
                         g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", peer_name(peer));
         return text_clean(names->str, NAME_MAX_BYTES);
 }
@@ -420,7 +422,8 @@ static void stop_watching(
                 return;
 
         transition.total = incident->transition->total;
-        transition.ok = old->ok;
+        /* Readers take more failures than passes for an outage, but one host of many is an outage too. */
+        transition.ok = old->state == CHECK_DOWN && old->ok >= old->not_ok ? 0 : old->ok;
         transition.not_ok = old->not_ok;
         transition.detail = old->detail;
         transition.reasons = old->reasons;

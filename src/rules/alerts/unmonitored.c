@@ -34,15 +34,17 @@ static uint64_t find_away(const Value *value) {
 }
 
 /* With `probes`, any eligible node takes the place of a voter that is away. At a private target, any node
- * that has reached it is enough. */
+ * that has reached it is enough, unless another one has contradicted it. */
 static bool lacks_majority(const Value *value, const Check *check, int rank, uint64_t away) {
+        const Reachers *reach = check_reach(value, check);
         Check unlimited = *check;
         Voters eligible;
         size_t n_left;
 
-        if (check_reach(value, check)) {
+        if (reach) {
                 eligible = voters_that_reach(value, check, (Earned){});
-                return voters_include(eligible, rank) && (eligible.mask & ~away) == 0;
+                return voters_include(eligible, rank) &&
+                       (eligible.mask & ~away & ~nodes_to_mask(value, reach->contradicted)) == 0;
         }
         unlimited.probes = (char *) PROBES_ALL;
         eligible = check_voters(value, &unlimited);

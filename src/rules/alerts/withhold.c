@@ -5,7 +5,7 @@
 
 #include "alerts/causes.h"
 #include "base/text.h"
-#include "cluster/voters.h"
+#include "cluster/each-host.h"
 #include "config/own-host.h"
 #include "verdict/certificates.h"
 #include "verdict/pace.h"
@@ -157,7 +157,9 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
 /* A service stopped during planned work, and its node is still off. No probe has failed since that work, so
  * the DOWN of the node is the only news. The check is probed again when the node returns. */
 static bool is_off_with_node(Holds *holds, const Candidate *candidate) {
-        return candidate->sent && candidate->sent->maintenance && check_runs_on_its_node(candidate->check) &&
+        return candidate->sent && candidate->sent->maintenance &&
+               (check_runs_on_its_node(candidate->check) ||
+                               check_is_of_each_host(holds->value, candidate->check)) &&
                alert_knows_cause(holds, candidate->alert, candidate->check);
 }
 

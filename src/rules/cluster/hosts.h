@@ -9,12 +9,21 @@
  *   exec check_ssh db.example.com   holds back CANNOT PROBE, but not DOWN: the work is not on that machine
  *   tcp printer:631                 the same
  *
+ * A check of each host (cluster/each-host.h) is covered while all its hosts are.
+ *
  * Nothing of this is stored, so it follows every edit. Only the history writes the covered checks down. */
 
 #include "cluster/value.h"
 
 /* The check of the only node that may probe this check. NULL: there are several, or none. */
 const Check *check_sole_node(const Value *value, const Check *check);
+/* As Voters.mask: the nodes on whose hosts the check's targets run. 0: none, or that is not known. */
+uint64_t check_hosts(const Value *value, const Check *check);
+/* The check of the node with that rank, or NULL. */
+const Check *check_of_node(const Value *value, size_t rank);
+/* As Voters.mask: the nodes that a period selects by name or tag, at that instant or within `longer`
+ * before. */
+uint64_t nodes_in_maintenance(const Value *value, usec_t realtime_usec, usec_t longer);
 
 /* Whether the period covers the check: by itself, or through the node that it runs on. */
 bool period_reaches(const Value *value, const Period *period, const Check *check);

@@ -7,10 +7,11 @@
 #include "base/text.h"
 #include "cluster/check-server.h"
 #include "cluster/plan.h"
-#include "cluster/reach.h"
+#include "cluster/secret-tries.h"
 #include "model/finding-returns.h"
 #include "model/findings.h"
 #include "model/incident.h"
+#include "model/level.h"
 #include "model/peer.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
@@ -30,6 +31,28 @@ static void reschedule(Plan *plan, const Check *before, const Check *after) {
         delta_put_object(plan->delta, RECORD_BEAT, beat);
 }
 
+static bool gives_first_turn(const Plan *plan, const Check *check) {
+        return value_level(plan->value) >= LEVEL_2_1 && text_is_set(plan->change->origin) &&
+               value_n_voters(plan->value) > 1 && check_exposes_secret(plan->value, check);
+}
+
+/* before may be NULL. after: NULL if the check is removed or disabled */
+static void follow_reach(Plan *plan, const char *id, const Check *before, const Check *after) {
+        const bool has_record = value_find(plan->value, RECORD_REACH, id);
+        const bool has_same_target =
+                        before && after && !before->disabled && check_keeps_reach(before, after);
+
+        if (has_same_target && (has_record || check_exposes_secret(plan->value, before)))
+                return;
+        if (after && gives_first_turn(plan, after))
+                delta_put_object(plan->delta, RECORD_REACH,
+                                reachers_copy(&(Reachers){ .check_id = after->id,
+                                                .revision = after->revision,
+                                                .trying = (char *[]){ plan->change->origin, NULL } }));
+        else if (has_record)
+                delta_delete(plan->delta, RECORD_REACH, id);
+}
+
 /* after: NULL if the check is removed */
 static void follow_check(Plan *plan, const char *id, const Check *after) {
         const Check *before = value_object(plan->value, RECORD_CHECK, id);
@@ -40,9 +63,7 @@ static void follow_check(Plan *plan, const char *id, const Check *after) {
                                         check_has_same_server(before, after)))
                 delta_delete(plan->delta, RECORD_CERTIFICATE, id);
 
-        if (value_find(plan->value, RECORD_REACH, id) &&
-                        !(is_watched && before && check_keeps_reach(before, after)))
-                delta_delete(plan->delta, RECORD_REACH, id);
+        follow_reach(plan, id, before, is_watched ? after : NULL);
 
         if (!is_watched && value_find(plan->value, RECORD_BEAT, id))
                 delta_delete(plan->delta, RECORD_BEAT, id);

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cluster/check-server.h"
 #include "config/host.h"
+#include "config/own-host.h"
 #include "model/kinds.h"
 #include "model/level.h"
 #include "model/proxy.h"
@@ -36,12 +37,29 @@ static bool has_go_between(const Value *value, const Check *check) {
         return check->type == CHECK_HTTP && meta && proxy_is_set(meta->proxy);
 }
 
+static bool has_several_hosts(const Value *value) {
+        g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
+
+        return !peers_share_host(peers);
+}
+
+/* A port that must stay closed must be closed on every host. */
+static TargetPlace place_on_own_host(const Check *check) {
+        const OwnTarget target = check_own_target(check);
+
+        if (target == OWN_TARGET_NONE)
+                return PLACE_EXEMPT;
+        return target == OWN_TARGET_PLUGIN || check->invert ? PLACE_EVERY_HOST : PLACE_LOOPBACK;
+}
+
 TargetPlace check_target_place(const Value *value, const Check *check) {
+        const TargetPlace own = place_on_own_host(check);
         g_autofree char *host = NULL;
 
         assert(value);
-        assert(check);
 
+        if (own != PLACE_EXEMPT && value_level(value) >= LEVEL_2_1 && has_several_hosts(value))
+                return own;
         if (is_exempt(check))
                 return PLACE_EXEMPT;
         host = check->type == CHECK_DNS ? g_strdup(check->target) : check_target_host(check);
@@ -50,6 +68,14 @@ TargetPlace check_target_place(const Value *value, const Check *check) {
         if (!host || g_hostname_is_ip_address(host) || has_go_between(value, check))
                 return PLACE_PUBLIC;
         return PLACE_BY_ADDRESS;
+}
+
+bool place_is_private(TargetPlace place) {
+        return place == PLACE_PRIVATE || place_is_each_host(place);
+}
+
+bool place_is_each_host(TargetPlace place) {
+        return place == PLACE_LOOPBACK || place == PLACE_EVERY_HOST;
 }
 
 static NameScope scope_of_address(const Observation *probe) {
@@ -65,7 +91,7 @@ void probe_omit_plain_scope(Observation *probe) {
                 probe->name_scope = NAME_SCOPE_UNKNOWN;
 }
 
-static TargetPlace place_of_probe(TargetPlace place, const Observation *probe) {
+TargetPlace place_of_probe(TargetPlace place, const Observation *probe) {
         NameScope scope;
 
         if (place != PLACE_BY_ADDRESS)
@@ -79,6 +105,8 @@ static TargetPlace place_of_probe(TargetPlace place, const Observation *probe) {
 bool probe_earns_vote(TargetPlace place, const Observation *probe) {
         assert(probe);
 
+        if (place == PLACE_EVERY_HOST)
+                return probe->result != OBSERVATION_ABSTAINED;
         return place != PLACE_EXEMPT &&
                (probe->result == OBSERVATION_OK || place_of_probe(place, probe) == PLACE_PUBLIC);
 }
@@ -89,8 +117,8 @@ void earned_add(Earned *earned, int rank, TargetPlace place, const Observation *
         if (rank < 0 || rank >= PEERS_MAX || !probe_earns_vote(place, probe))
                 return;
         earned->nodes |= UINT64_C(1) << rank;
-        if (place_of_probe(place, probe) == PLACE_PRIVATE)
-                earned->is_private = true;
+        if (place_is_private(place_of_probe(place, probe)))
+                earned->privately |= UINT64_C(1) << rank;
 }
 
 static bool has_same_way(const Check *before, const Check *after) {
@@ -99,11 +127,15 @@ static bool has_same_way(const Check *before, const Check *after) {
 }
 
 bool check_keeps_reach(const Check *before, const Check *after) {
-        assert(before);
-        assert(after);
+        const TargetPlace own = place_on_own_host(after);
 
-        return !is_exempt(before) && !is_exempt(after) && has_same_way(before, after) &&
-               check_has_same_server(before, after);
+        if (place_on_own_host(before) != own)
+                return false;
+        if (own == PLACE_EVERY_HOST) /* a new limit for the disks concerns the same hosts */
+                return true;
+        if (own == PLACE_EXEMPT && (is_exempt(before) || is_exempt(after)))
+                return false;
+        return has_same_way(before, after) && check_has_same_server(before, after);
 }
 
 bool votes_are_earned(const Value *value) {
@@ -111,24 +143,33 @@ bool votes_are_earned(const Value *value) {
 }
 
 const Reachers *check_reach(const Value *value, const Check *check) {
-        assert(value);
-        assert(check);
+        const Reachers *reach = value_object(value, RECORD_REACH, check->id);
 
-        return value_object(value, RECORD_REACH, check->id);
+        return reach && reach->nodes && *reach->nodes ? reach : NULL;
 }
 
-uint64_t reach_mask(const Value *value, const Reachers *reach) {
+uint64_t nodes_to_mask(const Value *value, char *const *ids) {
         uint64_t mask = 0;
 
-        assert(reach);
-
-        for (char *const *node = reach->nodes; node && *node; node++) {
-                const int rank = value_voter_rank(value, *node);
+        for (char *const *id = ids; id && *id; id++) {
+                const int rank = value_voter_rank(value, *id);
 
                 if (rank >= 0 && rank < PEERS_MAX)
                         mask |= UINT64_C(1) << rank;
         }
         return mask;
+}
+
+char **nodes_from_mask(const Value *value, uint64_t mask) {
+        g_autoptr(GStrvBuilder) ids = NULL;
+
+        if (mask == 0)
+                return NULL;
+        ids = g_strv_builder_new();
+        for (size_t i = 0; i < MIN(value_n_voters(value), PEERS_MAX); i++)
+                if (mask >> i & 1)
+                        g_strv_builder_add(ids, value_voter(value, i));
+        return g_strv_builder_end(ids);
 }
 
 bool tries_for_vote(const Value *value, const Check *check, const char *node_id) {

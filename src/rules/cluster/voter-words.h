@@ -10,6 +10,8 @@
 char **reached_only_from(const Value *value, const Check *check, Earned earned);
 /* Whether the target is private, and only other nodes have reached it. */
 bool node_is_outsider(const Value *value, const Check *check, Earned earned, const char *node_id);
+/* Whether some nodes have no vote, and may not try for one: see cluster/secret-tries.h. */
+bool check_fences_nodes(const Value *value, const Check *check, Earned earned);
 /* "The target is private, so only alpha votes. bravo and charlie have not reached it." NULL: no node lacks
  * a vote for such a reason. */
 char *voters_note(const Value *value, const Check *check, Earned earned);

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
+#include "cluster/each-host.h"
 
 G_STATIC_ASSERT(PEERS_MAX <= 64);
 
@@ -20,7 +21,7 @@ static uint64_t bit(size_t i) {
         return UINT64_C(1) << i;
 }
 
-static const Probers *value_probers(const Value *value) {
+const Probers *value_probers(const Value *value) {
         static const Probers all_active = {};
 
         return value_object(value, RECORD_PROBERS, "") ?: &all_active;
@@ -45,19 +46,19 @@ static size_t cluster_probes(const Value *value) {
 
 /* 0: all. Each node has its own evidence about a node or a beat, and no probe leaves the host. */
 static size_t wanted_probes(const Value *value, const Check *check) {
-        if (check->type == CHECK_NODE || check->type == CHECK_BEAT)
+        if (check->type == CHECK_NODE || check->type == CHECK_BEAT || check_is_of_each_host(value, check))
                 return 0;
         return text_is_set(check->probes) ? probes_count(check->probes) : cluster_probes(value);
 }
 
-static Voters voters_of_mask(uint64_t mask) {
+Voters voters_of_mask(uint64_t mask) {
         return (Voters){ .mask = mask, .n = (size_t) __builtin_popcountll(mask) };
 }
 
 Voters voters_that_reach(const Value *value, const Check *check, Earned earned) {
         const Reachers *reach = check_reach(value, check);
 
-        return voters_of_mask(earned.nodes | (reach ? reach_mask(value, reach) : 0));
+        return voters_of_mask(earned.nodes | (reach ? nodes_to_mask(value, reach->nodes) : 0));
 }
 
 Voters voters_without_absent(const Value *value, Voters voters) {
@@ -86,13 +87,21 @@ static Voters named_voters(const Value *value, const Check *check) {
         return voters;
 }
 
+/* Absent nodes leave, or one dead node of two would hide each outage that the other one sees. But if bravo's
+ * VPN is dead while alpha passes, a restart of alpha must not let bravo decide alone. */
+static Voters private_voters(const Value *value, const Reachers *reach) {
+        const Voters reached = voters_of_mask(nodes_to_mask(value, reach->nodes));
+        const Voters present = voters_without_absent(value, reached);
+
+        return (present.mask & nodes_to_mask(value, reach->contradicted)) != 0 ? reached : present;
+}
+
 static Voters eligible_voters(const Value *value, const Check *check) {
         const Reachers *reach = check_reach(value, check);
 
-        /* Otherwise one dead node of two would hide each outage that the other one sees. */
-        if (reach)
-                return voters_without_absent(value, voters_of_mask(reach_mask(value, reach)));
-        return named_voters(value, check);
+        if (!reach)
+                return named_voters(value, check);
+        return reach->each_host ? each_host_voters(value, reach) : private_voters(value, reach);
 }
 
 static bool is_better(const Candidate *a, const Candidate *b) {
@@ -129,7 +138,7 @@ static Voters choose(const Value *value, const Check *check, Voters eligible, si
 /* Any node may be the only one that reaches the target, so `probes` has to wait. */
 static bool awaits_reach(const Value *value, const Check *check) {
         return votes_are_earned(value) && !check_reach(value, check) &&
-               check_target_place(value, check) == PLACE_PRIVATE;
+               place_is_private(check_target_place(value, check));
 }
 
 Voters check_voters(const Value *value, const Check *check) {
@@ -159,7 +168,8 @@ static bool has_shared_reach(const Value *value) {
         Record *const *records = value_slice(value, RECORD_REACH, &n);
 
         for (size_t i = 0; i < n; i++)
-                if (voters_of_mask(reach_mask(value, records[i]->object)).n > 1)
+                if (voters_of_mask(nodes_to_mask(value, ((const Reachers *) records[i]->object)->nodes)).n >
+                                1)
                         return true;
         return false;
 }

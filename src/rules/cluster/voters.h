@@ -20,6 +20,7 @@ typedef struct Voters {
  * voters, so the majority never shrinks. */
 typedef enum Standing { STANDING_ACTIVE, STANDING_STANDBY, STANDING_ABSENT, _STANDING_MAX } Standing;
 
+Voters voters_of_mask(uint64_t mask);
 Voters check_voters(const Value *value, const Check *check);
 /* The voters, or all nodes if each that has reached the private target is removed. They then try it. */
 Voters check_probers(const Value *value, const Check *check);
@@ -31,6 +32,7 @@ Voters voters_without_absent(const Value *value, Voters voters);
 bool voters_may_differ(const Value *before, const Value *after);
 /* Whether the voters of any check depend on the Standing of a node. May visit all checks. */
 bool voters_follow_standing(const Value *value);
+const Probers *value_probers(const Value *value); /* never NULL */
 Standing node_standing(const Value *value, const char *node_id);
 
 /* i: as for value_voter(), or negative for a node that is no voter of the cluster */

@@ -8,6 +8,7 @@
 #include "config/host.h"
 #include "model/kinds.h"
 #include "model/peer.h"
+#include "model/proxy.h"
 
 bool names_own_host(const char *text) {
         g_autofree char *host = NULL;
@@ -23,7 +24,7 @@ bool names_own_host(const char *text) {
 
 /* ---- commands ---- */
 
-typedef enum Subject { SUBJECT_OWN_HOST, SUBJECT_UNCLEAR, SUBJECT_OTHER_HOST } Subject;
+typedef enum Subject { SUBJECT_LOCAL_PLUGIN, SUBJECT_OWN_HOST, SUBJECT_UNCLEAR, SUBJECT_OTHER_HOST } Subject;
 
 /* What one argument suggests. The stronger sign comes later. */
 typedef enum Sign {
@@ -114,7 +115,7 @@ static Subject subject_of_command(const char *command) {
         Signs signs;
 
         if (!*words || is_local_plugin(words))
-                return SUBJECT_OWN_HOST;
+                return SUBJECT_LOCAL_PLUGIN;
         signs = read_arguments(words + 1);
         if (!signs.names_own_host)
                 return signs.of_other_host >= SIGN_LIKELY_HOST ? SUBJECT_OTHER_HOST : SUBJECT_UNCLEAR;
@@ -129,7 +130,7 @@ static Subject subject_of_command(const char *command) {
 
 bool check_runs_on_its_node(const Check *check) {
         return check->type == CHECK_UNIT ||
-               (check->type == CHECK_EXEC && subject_of_command(check->target ?: "") == SUBJECT_OWN_HOST);
+               (check->type == CHECK_EXEC && subject_of_command(check->target ?: "") <= SUBJECT_OWN_HOST);
 }
 
 static bool may_test_own_host(const Check *check) {
@@ -147,15 +148,36 @@ static bool may_test_own_host(const Check *check) {
         }
 }
 
+OwnTarget check_own_target(const Check *check) {
+        Subject subject;
+
+        /* For a proxy, "localhost" is its own host. */
+        if ((check->nodes && *check->nodes) || proxy_is_set(check->proxy) || !may_test_own_host(check))
+                return OWN_TARGET_NONE;
+        if (check->type != CHECK_EXEC)
+                return OWN_TARGET_LOOPBACK;
+
+        subject = subject_of_command(check->target ?: "");
+        if (subject == SUBJECT_LOCAL_PLUGIN)
+                return OWN_TARGET_PLUGIN;
+        return subject == SUBJECT_OWN_HOST ? OWN_TARGET_LOOPBACK : OWN_TARGET_NONE;
+}
+
+bool peers_share_host(const GPtrArray *peers) {
+        if (list_length(peers) < 2)
+                return true;
+        FOREACH (const Peer, peer, peers)
+                if (!peer_is_outbound_only(peer) && !names_own_host(peer->advertise))
+                        return false;
+        return true;
+}
+
 bool check_means_several_hosts(const Check *check, const GPtrArray *peers) {
-        bool share_host = true; /* as in the quick start */
         unsigned n_voters = 0;
 
-        if (check->disabled || list_length(peers) < 2 || !may_test_own_host(check))
+        if (check->disabled || peers_share_host(peers) || !may_test_own_host(check))
                 return false;
-        FOREACH (const Peer, peer, peers) {
+        FOREACH (const Peer, peer, peers)
                 n_voters += peer_is_among(peer, check->nodes);
-                share_host = share_host && (peer_is_outbound_only(peer) || names_own_host(peer->advertise));
-        }
-        return n_voters > 1 && !share_host;
+        return n_voters > 1 && check_own_target(check) == OWN_TARGET_NONE;
 }

@@ -8,7 +8,8 @@
 
 #include <string.h>
 
-#include "cluster/voters.h"
+#include "cluster/each-host.h"
+#include "cluster/hosts.h"
 #include "core/state.h"
 
 /* A voter must receive the rounds, and its votes must arrive and count. */
@@ -73,13 +74,24 @@ static bool is_needed(Core *core) {
         return core->probers.is_needed;
 }
 
+/* The services of a host need as long to start as DOWN waits after any window. */
+static char **list_in_maintenance(const Core *core, Instant now) {
+        const uint64_t nodes = nodes_in_maintenance(core->value, now.realtime, core->timing.grace);
+
+        return nodes != 0 && value_has_check_of_each_host(core->value) ? nodes_from_mask(core->value, nodes)
+                                                                       : NULL;
+}
+
 /* NULL: all nodes are active, or their standing has no effect. */
 static Probers *judge_nodes(Core *core, Instant now) {
         _cleanup_(probers_freep) Probers *probers = probers_new();
 
         probers->standby = list_nodes(core, now, STANDING_STANDBY);
         probers->absent = list_nodes(core, now, STANDING_ABSENT);
-        return (*probers->standby || *probers->absent) && is_needed(core) ? TAKE_PTR(probers) : NULL;
+        probers->in_maintenance = list_in_maintenance(core, now);
+        if (!*probers->standby && !*probers->absent && !probers->in_maintenance)
+                return NULL;
+        return is_needed(core) ? TAKE_PTR(probers) : NULL;
 }
 
 /* This needs no deadline: a node with peers wakes up at each heartbeat. */

@@ -146,6 +146,8 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, dissent, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Explanation, only_from, FIELD_STRING, .max = ONLY_FROM_MAX_BYTES),
         FIELD(Explanation, down_needs_all, FIELD_BOOL),
+        FIELD(Explanation, each_host, FIELD_BOOL),
+        FIELD(Explanation, withholds_secret, FIELD_BOOL),
         FIELD(Explanation, voters_note, FIELD_STRING, .max = VOTERS_NOTE_MAX_BYTES),
         FIELD(Explanation, votes, FIELD_LIST, .object = &explained_vote_type, .max = PEERS_MAX),
         FIELD(Explanation, phase, FIELD_STRING, .max = NAME_MAX_BYTES),

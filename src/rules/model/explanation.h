@@ -169,10 +169,12 @@ typedef struct Explanation {
         char *detail;
         char *unstable_detail; /* as in CheckView, like the next one */
         char *dissent;
-        char *only_from;     /* "alpha,bravo": only these have reached the private target */
-        char *voters_note;   /* who votes on such a target, and why the other nodes do not */
-        bool down_needs_all; /* of the voters, because no node has reached the target */
-        GPtrArray *votes;    /* of ExplainedVote, one per voter in the order of node IDs */
+        char *only_from;       /* "alpha,bravo": only these have reached the private target */
+        char *voters_note;     /* who votes on such a target, and why the other nodes do not */
+        bool down_needs_all;   /* of the voters, because no node has reached the target */
+        bool each_host;        /* one failure is DOWN, and `majority` is all voters: cluster/each-host.h */
+        bool withholds_secret; /* some nodes may not try for a vote: cluster/secret-tries.h */
+        GPtrArray *votes;      /* of ExplainedVote, one per voter in the order of node IDs */
 
         /* the judgement */
         char *phase;       /* "calm", "suspect", "round", "between", "proposed"; "": no master is known */

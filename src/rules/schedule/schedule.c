@@ -7,7 +7,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "cluster/changed-checks.h"
-#include "cluster/voters.h"
+#include "cluster/each-host.h"
 
 #define PAUSE_USEC (5 * USEC_PER_SEC) /* if a probe is that late, the node did not run */
 /* A hoster may take steady probes of private addresses for a scan. */
@@ -219,8 +219,10 @@ static Entry *find_entry(const Schedule *schedule, const char *check_id, guint *
         return entries->pdata[*position];
 }
 
-static usec_t longest_try_pause(Voters voters) {
-        return voters.n > 0 ? TRY_PAUSE_MAX_USEC : TRY_PAUSE_UNOBSERVED_USEC;
+/* No hoster sees the tries of a node at its own host. */
+static usec_t longest_try_pause(const Value *value, const Check *check, Voters voters) {
+        return voters.n > 0 && !check_is_of_each_host(value, check) ? TRY_PAUSE_MAX_USEC
+                                                                    : TRY_PAUSE_UNOBSERVED_USEC;
 }
 
 static void merge_checks(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec) {
@@ -236,7 +238,7 @@ static void merge_checks(Schedule *schedule, const Value *value, const char *nod
                 const bool only_tries = is_enabled && tries_for_vote(value, check, node_id);
                 const Voters voters = is_enabled ? check_voters(value, check) : (Voters){};
                 const int rank = only_tries ? 0 : voters_rank(voters, rank_among_all);
-                const usec_t try_pause_max = only_tries ? longest_try_pause(voters) : 0;
+                const usec_t try_pause_max = only_tries ? longest_try_pause(value, check, voters) : 0;
                 const size_t n_voters = only_tries ? 1 : voters.n;
                 Entry *entry = find_entry(schedule, id, &position);
                 bool is_new, has_moved;

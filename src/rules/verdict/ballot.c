@@ -18,6 +18,10 @@ static size_t failures_needed(const Tally *tally) {
 }
 
 CheckState tally_majority(const Tally *tally) {
+        if (tally->each_host && tally->not_ok > 0)
+                return CHECK_DOWN;
+        if (tally->each_host)
+                return tally->ok > 0 && !tally->lacks_pass ? CHECK_UP : CHECK_UNKNOWN;
         if (tally->ok >= majority_of(tally->n))
                 return CHECK_UP;
         if (tally->not_ok >= failures_needed(tally))
@@ -29,6 +33,10 @@ bool tally_is_open(const Tally *tally, CheckState state) {
         size_t silent = tally->n - tally->ok - tally->not_ok - tally->abstained;
         size_t majority = majority_of(tally->n);
 
+        if (tally->each_host) /* DOWN names all hosts that fail, and UP needs to know of none */
+                return silent > 0;
+        if (tally_majority(tally) != CHECK_UNKNOWN)
+                return false;
         return (state != CHECK_UP && tally->ok + silent >= majority) ||
                (state != CHECK_DOWN && tally->not_ok + silent >= failures_needed(tally));
 }
@@ -89,7 +97,8 @@ bool ballot_has_voters(const Ballot *ballot, Voters voters) {
 void ballot_set_voters(Ballot *ballot, Voters voters) {
         Ballot old = *ballot;
 
-        *ballot = (Ballot){ .slots = g_new0(BallotSlot, voters.n), .down_needs_all = old.down_needs_all };
+        ballot->slots = g_new0(BallotSlot, voters.n);
+        ballot->n = 0;
         for (int voter = 0; ballot->n < voters.n; voter++) {
                 int kept;
 
@@ -101,6 +110,16 @@ void ballot_set_voters(Ballot *ballot, Voters voters) {
                         old.slots[kept] = (BallotSlot){ .voter = -ENOENT };
         }
         ballot_done(&old);
+}
+
+size_t ballot_needs(const Ballot *ballot, CheckState state) {
+        if (!ballot->each_host)
+                return majority_of(ballot->n);
+        return state == CHECK_DOWN ? 1 : MAX(ballot->n, 1);
+}
+
+bool ballot_can_decide(const Ballot *ballot, size_t ok, size_t not_ok) {
+        return ok + not_ok >= ballot_needs(ballot, CHECK_UP) || not_ok >= ballot_needs(ballot, CHECK_DOWN);
 }
 
 bool ballot_is_fresh(const Ballot *ballot, size_t i, usec_t fresh_after) {
@@ -147,21 +166,39 @@ void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after) {
                                            observation_contradicts(ballot->slots[i].observation, state);
 }
 
-Tally ballot_tally(const Ballot *ballot, usec_t fresh_after) {
-        Tally tally = { .n = ballot->n, .down_needs_all = ballot->down_needs_all };
+static Tally tally_of(const Ballot *ballot) {
+        return (Tally){
+                .n = ballot->n, .down_needs_all = ballot->down_needs_all, .each_host = ballot->each_host
+        };
+}
 
-        for (size_t i = 0; i < ballot->n; i++)
-                if (ballot_is_fresh(ballot, i, fresh_after))
-                        tally_count(&tally, ballot->slots[i].observation);
+/* observation: NULL if the voter is silent */
+static void count_slot(Tally *tally, const Ballot *ballot, size_t i, const Observation *observation) {
+        const bool passes = observation && observation->result == OBSERVATION_OK;
+
+        if (observation)
+                tally_count(tally, observation);
+        if (ballot->each_host && !passes &&
+                        voters_include((Voters){ .mask = ballot->must_pass }, ballot->slots[i].voter))
+                tally->lacks_pass = true;
+}
+
+Tally ballot_tally(const Ballot *ballot, usec_t fresh_after) {
+        Tally tally = tally_of(ballot);
+
+        for (size_t i = 0; i < ballot->n; i++) {
+                const bool is_fresh = ballot_is_fresh(ballot, i, fresh_after);
+
+                count_slot(&tally, ballot, i, is_fresh ? ballot->slots[i].observation : NULL);
+        }
         return tally;
 }
 
 Tally ballot_tally_answers(const Ballot *ballot) {
-        Tally tally = { .n = ballot->n, .down_needs_all = ballot->down_needs_all };
+        Tally tally = tally_of(ballot);
 
         for (size_t i = 0; i < ballot->n; i++)
-                if (ballot->slots[i].answer)
-                        tally_count(&tally, ballot->slots[i].answer);
+                count_slot(&tally, ballot, i, ballot->slots[i].answer);
         return tally;
 }
 
@@ -169,6 +206,13 @@ size_t ballot_contradicting(
                 const Ballot *ballot, CheckState state, usec_t fresh_after, size_t *ret_unrefuted) {
         size_t n = 0, n_unrefuted = 0;
 
+        *ret_unrefuted = 0;
+        if (ballot->each_host && state == CHECK_DOWN) { /* the other hosts pass all through the outage */
+                const Tally tally = ballot_tally(ballot, fresh_after);
+
+                if (tally_majority(&tally) != CHECK_UP)
+                        return 0;
+        }
         for (size_t i = 0; i < ballot->n; i++)
                 if (ballot_is_fresh(ballot, i, fresh_after) &&
                                 observation_contradicts(ballot->slots[i].observation, state)) {
@@ -180,9 +224,9 @@ size_t ballot_contradicting(
 }
 
 /* results: bits 1 << ObservationResult */
-static usec_t majority_at(const Ballot *ballot, unsigned results) {
+static usec_t majority_at(const Ballot *ballot, unsigned results, size_t majority) {
         usec_t latest[PEERS_MAX]; /* descending */
-        size_t n = 0, majority = majority_of(ballot->n);
+        size_t n = 0;
 
         for (size_t i = 0; i < ballot->n; i++) {
                 const BallotSlot *slot = &ballot->slots[i];
@@ -198,13 +242,17 @@ static usec_t majority_at(const Ballot *ballot, unsigned results) {
 }
 
 usec_t ballot_majority_at(const Ballot *ballot) {
-        return majority_at(ballot, 1u << OBSERVATION_OK | 1u << OBSERVATION_FAILED);
+        const usec_t voted_at = majority_at(ballot, 1u << OBSERVATION_OK | 1u << OBSERVATION_FAILED,
+                        ballot_needs(ballot, CHECK_UP));
+
+        return ballot->each_host ? MAX(voted_at, ballot_agreed_at(ballot, CHECK_DOWN)) : voted_at;
 }
 
 usec_t ballot_agreed_at(const Ballot *ballot, CheckState state) {
         if (state == CHECK_UNKNOWN)
                 return 0;
-        return majority_at(ballot, 1u << (state == CHECK_UP ? OBSERVATION_OK : OBSERVATION_FAILED));
+        return majority_at(ballot, 1u << (state == CHECK_UP ? OBSERVATION_OK : OBSERVATION_FAILED),
+                        ballot_needs(ballot, state));
 }
 
 usec_t ballot_failing_since(const Ballot *ballot, usec_t fresh_after) {

@@ -17,6 +17,7 @@ typedef struct BallotSlot {
         usec_t returned_at;       /* like `at`, when such a row last broke off; 0: never */
         Observation *answer;      /* to the open round; NULL: none yet */
         bool refuted;             /* it contradicted the state, and a round's majority disagreed */
+        bool fails_all_rounds;    /* of those that agree so far; only with Ballot.each_host */
         int voter;                /* as for value_voter(); negative: the node was removed */
 } BallotSlot;
 
@@ -24,6 +25,8 @@ typedef struct Ballot {
         BallotSlot *slots;
         size_t n;
         bool down_needs_all; /* of the voters, and not only a majority: verdict/earned.c */
+        bool each_host;      /* no majority decides: cluster/each-host.h */
+        uint64_t must_pass;  /* with each_host: the voters that UP needs, as Voters.mask */
 } Ballot;
 
 typedef struct Tally {
@@ -32,6 +35,8 @@ typedef struct Tally {
         unsigned abstained;
         unsigned n; /* of the voters, silent ones included */
         bool down_needs_all;
+        bool each_host;
+        bool lacks_pass; /* of a voter in Ballot.must_pass */
 } Tally;
 
 /* lifecycle; embedded, and all zero at first */
@@ -53,6 +58,10 @@ void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after);
 
 /* questions; a vote is fresh when its probe ended at fresh_after or later */
 bool ballot_has_voters(const Ballot *ballot, Voters voters); /* exactly these */
+/* How many voters must say that the target is in this state: a majority, or one and all with each_host. */
+size_t ballot_needs(const Ballot *ballot, CheckState state);
+/* Whether so many passes and failures would be enough for a verdict, if they agreed. */
+bool ballot_can_decide(const Ballot *ballot, size_t ok, size_t not_ok);
 bool ballot_is_fresh(const Ballot *ballot, size_t i, usec_t fresh_after);
 Tally ballot_tally(const Ballot *ballot, usec_t fresh_after);
 Tally ballot_tally_answers(const Ballot *ballot);
@@ -74,7 +83,7 @@ GPtrArray *ballot_reasons(const Ballot *ballot, usec_t fresh_after);
 
 bool observation_contradicts(const Observation *observation, CheckState state);
 void tally_count(Tally *tally, const Observation *observation);
-/* Returns CHECK_UNKNOWN if there is no majority. */
+/* Returns CHECK_UNKNOWN if there is no majority, or with each_host no verdict. */
 CheckState tally_majority(const Tally *tally);
-/* Whether the missing votes could still make a majority against `state`. */
+/* Whether a round with these answers must wait for further ones. state: the committed one */
 bool tally_is_open(const Tally *tally, CheckState state);

@@ -8,7 +8,11 @@
 static bool is_unseen_outage(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
         const Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
 
-        return check_votes_state(votes) == CHECK_DOWN && tally.n - tally.abstained < majority_of(tally.n);
+        if (check_votes_state(votes) != CHECK_DOWN)
+                return false;
+        if (tally.each_host)
+                return tally.not_ok == 0 && tally.lacks_pass;
+        return tally.n - tally.abstained < majority_of(tally.n);
 }
 
 /* A vote_instant(). The state is trusted while the last majority of votes is fresh. If that majority is a
@@ -35,7 +39,7 @@ static bool awaits_first_votes(const CheckVotes *votes) {
         const Tally tally = ballot_tally(&votes->ballot, /* fresh_after= */ 0);
 
         return votes->majority_at == 0 && tally.abstained == 0 &&
-               tally.ok + tally.not_ok < majority_of(tally.n);
+               !ballot_can_decide(&votes->ballot, tally.ok, tally.not_ok);
 }
 
 GArray *verdict_blind(const Verdict *verdict, usec_t now_usec, usec_t least, usec_t *ret_deadline) {

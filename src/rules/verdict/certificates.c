@@ -66,10 +66,12 @@ static usec_t median_end(const CheckVotes *votes, usec_t fresh_after, bool *is_i
         for (size_t i = 0; i < ballot->n; i++)
                 if (ballot_is_fresh(ballot, i, fresh_after) && voted_end(votes, &ballot->slots[i]) > 0)
                         ends[n++] = voted_end(votes, &ballot->slots[i]);
-        if (n < majority || votes->check->disabled)
+        if (n < ballot_needs(ballot, CHECK_DOWN) || votes->check->disabled)
                 return committed_end(votes);
 
         qsort(ends, n, sizeof *ends, compare_ends);
+        if (ballot->each_host) /* each has its own certificate, and a host that is away has renewed none */
+                return n == votes->n_hosts ? ends[0] : MIN(ends[0], committed_end(votes));
         least = ends[n - majority]; /* a majority votes for at least this end, */
         most = ends[majority - 1];  /* and a majority for at most this one */
         *is_incomplete = least != most && n < n_voters;
@@ -203,7 +205,7 @@ bool verdict_sees_renewal(const Verdict *verdict, const char *check_id, usec_t n
                 n += slot->n_later > 0 && !has_returned(slot, vote_instant(now_usec, /* age= */ 0)) &&
                      ballot_is_fresh(&votes->ballot, i, check_votes_fresh_after(verdict, votes, now_usec));
         }
-        return n >= majority_of(votes->ballot.n);
+        return n >= ballot_needs(&votes->ballot, CHECK_UP);
 }
 
 /* As a voter names the certificate that ends then. */

@@ -147,7 +147,7 @@ void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         votes->n_fresh = tally.ok + tally.not_ok + tally.abstained;
 }
 
-GPtrArray *check_votes_reasons(const CheckVotes *votes, usec_t fresh_after) {
+GPtrArray *check_votes_reasons(const Verdict *verdict, const CheckVotes *votes, usec_t fresh_after) {
         const Reason of_nodes = { .fault = FAULT_SETTINGS,
                 .field = (char *) "nodes",
                 .text = (char *) "not probed: none of its nodes is in the cluster" };
@@ -156,6 +156,8 @@ GPtrArray *check_votes_reasons(const CheckVotes *votes, usec_t fresh_after) {
         };
         GPtrArray *reasons = NULL;
 
+        if (votes->ballot.n > 0 && votes->ballot.each_host)
+                return each_host_reasons(verdict, votes, fresh_after);
         if (votes->ballot.n > 0)
                 return ballot_reasons(&votes->ballot, fresh_after);
         (void) reasons_add(&reasons, votes->place_of_target == PLACE_EXEMPT ? &of_nodes : &of_reach);

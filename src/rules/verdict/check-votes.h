@@ -53,7 +53,11 @@ typedef struct CheckVotes {
         Ballot ballot;
         TargetPlace place_of_target;
         Earned earned;       /* by the probes that this node knows of */
+        uint64_t strayed;    /* as Voters.mask: the name leads them to a private address, where they fail */
+        uint64_t tried;      /* likewise: they have had their turn, see cluster/secret-tries.h */
         bool has_new_server; /* or a new way to it, by an edit that this node has seen */
+        bool may_need_reach; /* its Reachers may be outdated */
+        uint8_t n_hosts;     /* with Ballot.each_host: the voters, and those that are excused */
         /* The latest ballot_majority_at(), saved whenever an abstention or new voters may lower it. */
         usec_t majority_at;
         usec_t failed_at;        /* ballot_agreed_at() for down, before other votes replaced those */
@@ -161,7 +165,7 @@ int check_votes_slot(const Verdict *verdict, const CheckVotes *votes, const char
 void check_votes_set_phase(Verdict *verdict, CheckVotes *votes, CheckPhase phase, usec_t due);
 void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec); /* its view */
 /* As ballot_reasons(), or why there is no voter. */
-GPtrArray *check_votes_reasons(const CheckVotes *votes, usec_t fresh_after);
+GPtrArray *check_votes_reasons(const Verdict *verdict, const CheckVotes *votes, usec_t fresh_after);
 
 /* unprobed.c */
 /* Call this before CheckVotes.changed_at moves. tally: of the fresh votes. */
@@ -178,8 +182,26 @@ usec_t unprobed_time_to_decide(const Verdict *verdict, const CheckVotes *votes, 
 void earned_configure(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
 void earned_note(Verdict *verdict, CheckVotes *votes, const char *node_id, const Observation *observation,
                 usec_t now_usec);
+/* The voter's slot has a new vote. */
+void earned_note_vote(Verdict *verdict, CheckVotes *votes, const BallotSlot *slot, usec_t now_usec);
+void earned_forget(CheckVotes *votes);
+void earned_move_place(CheckVotes *votes, TargetPlace place); /* the check is unchanged */
 /* to: the new rank of each of the n former nodes; negative: it was removed */
 void earned_move_ranks(CheckVotes *votes, const int *to, size_t n);
+
+/* next-reach.c */
+/* Adds the check's Reachers to the delta, if they have to change. state: after that delta */
+void next_reach_put(const Verdict *verdict, const CheckVotes *votes, CheckState state, usec_t now_usec,
+                Delta *delta);
+
+/* each-host.c */
+#define EACH_HOST_ADDITION " (on %s)"
+void each_host_configure(Verdict *verdict, CheckVotes *votes, usec_t now_usec); /* as earned_configure() */
+/* Call this for each round that fails. Returns whether a host has failed in all rounds before it, too. */
+bool each_host_confirms_failure(CheckVotes *votes);
+/* As ballot_failing_answer() and ballot_reasons(), but each reason names its hosts. */
+GPtrArray *each_host_failing_answers(const Verdict *verdict, const CheckVotes *votes);
+GPtrArray *each_host_reasons(const Verdict *verdict, const CheckVotes *votes, usec_t fresh_after);
 
 /* certificates.c */
 void certificates_configure(CheckVotes *votes, Record *record); /* committed; NULL: none */

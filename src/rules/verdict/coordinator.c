@@ -321,6 +321,7 @@ static void commit_decided(Coordinator *coordinator, const CoordinatorNow *now) 
                         drop_decided(coordinator, (unsigned) n, /* committed= */ false, now);
                         continue;
                 }
+                verdict_follow_transitions(coordinator->verdict, delta, now->now_usec);
                 coordinator->n_committing = (unsigned) n;
                 coordinator->commit_at = usec_add(now->now_usec, n_records * COMMIT_USEC_PER_RECORD);
                 effect = g_new0(CoordinatorEffect, 1);

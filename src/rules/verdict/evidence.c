@@ -122,7 +122,8 @@ GPtrArray *ballot_agreed_changes(const Ballot *ballot, usec_t fresh_after) {
                         continue;
                 agreed = g_ptr_array_new_with_free_func(target_change_free_item);
                 FOREACH (const TargetChange, change, vote->changes)
-                        if (ballot_count_change(ballot, fresh_after, change) >= majority_of(ballot->n))
+                        if (ballot_count_change(ballot, fresh_after, change) >=
+                                        ballot_needs(ballot, CHECK_DOWN))
                                 g_ptr_array_add(agreed, target_change_copy(change));
                 if (agreed->len > list_length(most)) {
                         g_clear_pointer(&most, g_ptr_array_unref);

@@ -24,10 +24,22 @@ Knowledge knowledge_of_cluster(const KnowledgeNow *now) {
         return known;
 }
 
-static bool is_confirmed(const CheckView *view) {
-        const uint64_t agreeing = view->state == CHECK_UP ? view->ok : view->not_ok;
+/* The view may come from a master that has other voters for a moment. */
+static Ballot ballot_of(const CheckVotes *votes, const CheckView *view) {
+        return (Ballot){ .n = view->total, .each_host = votes->ballot.each_host };
+}
 
-        return view->live && view->state != CHECK_UNKNOWN && agreeing >= majority_of(view->total);
+static bool is_confirmed(const CheckVotes *votes, const CheckView *view) {
+        const uint64_t agreeing = view->state == CHECK_UP ? view->ok : view->not_ok;
+        const Ballot ballot = ballot_of(votes, view);
+
+        return view->live && view->state != CHECK_UNKNOWN && agreeing >= ballot_needs(&ballot, view->state);
+}
+
+static bool has_enough_votes(const CheckVotes *votes, const CheckView *view) {
+        const Ballot ballot = ballot_of(votes, view);
+
+        return ballot_can_decide(&ballot, view->ok, view->not_ok);
 }
 
 static usec_t time_current(const KnowledgeNow *now) {
@@ -51,15 +63,15 @@ static bool is_overdue(const Verdict *verdict, const CheckVotes *votes, const Ch
 
         if (view->state == CHECK_UNKNOWN)
                 return view->unprobed_for > MAX(rounds, verdict->timing.stale_min);
-        return view->ok + view->not_ok >= majority_of(view->total) && view->unprobed_for > rounds;
+        return has_enough_votes(votes, view) && view->unprobed_for > rounds;
 }
 
 /* A stored blind record may be outdated, so fresh votes overrule it. */
 static Doubt doubt_of_votes(const KnowledgeNow *now, const CheckVotes *votes, const Knowledge *known,
                 const CheckView *view) {
-        const bool has_votes = view->ok + view->not_ok >= majority_of(view->total);
+        const bool has_votes = has_enough_votes(votes, view);
 
-        if (is_confirmed(view))
+        if (is_confirmed(votes, view))
                 return DOUBT_NONE;
         if (view->stale || is_overdue(now->verdict, votes, view))
                 return has_votes ? DOUBT_NO_MAJORITY : DOUBT_FEW_VOTES;
@@ -94,7 +106,7 @@ static Knowledge knowledge_of(const KnowledgeNow *now, const CheckVotes *votes, 
         known.doubt = doubt_of_votes(now, votes, &known, view);
         if (doubt_is_stale(known.doubt))
                 known.stale_since = find_stale_since(now, votes, view);
-        if (known.doubt == DOUBT_NONE && view->live) {
+        if (known.doubt == DOUBT_NONE && view->live && !votes->ballot.each_host) {
                 known.failing = view->not_ok;
                 known.voters = view->total;
         }

@@ -13,7 +13,8 @@ typedef struct Knowledge {
         usec_t since;       /* CLOCK_REALTIME; 0: never */
         Doubt doubt;        /* DOUBT_NONE: the state is current, and is up or down */
         usec_t stale_since; /* CLOCK_REALTIME; 0 unless doubt_is_stale() */
-        /* the voters that see the check fail now, and all voters; 0 unless the state is current */
+        /* the voters that see the check fail now, and all voters; 0 unless the state is current, and all
+         * probe the same target */
         uint64_t failing;
         uint64_t voters;
 } Knowledge;

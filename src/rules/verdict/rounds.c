@@ -227,8 +227,10 @@ static usec_t time_since_failure(const CheckVotes *votes, usec_t now_usec) {
 }
 
 static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
-        g_autoptr(GPtrArray) reasons = ballot_failing_answer(
-                        &votes->ballot, /* may_quote= */ votes->candidate == CHECK_DOWN);
+        const bool may_quote = votes->candidate == CHECK_DOWN;
+        g_autoptr(GPtrArray) reasons = votes->ballot.each_host
+                                                       ? each_host_failing_answers(verdict, votes)
+                                                       : ballot_failing_answer(&votes->ballot, may_quote);
         Transition *transition = transition_new();
 
         transition->check = check_copy(votes->check);
@@ -276,6 +278,8 @@ static void round_agreed(
                 votes->n_agreed = 0;
         }
 
+        if (said == CHECK_DOWN && votes->ballot.each_host && !each_host_confirms_failure(votes))
+                votes->n_agreed = 0;
         if (said == CHECK_DOWN)
                 probe_dependencies(verdict, votes, votes->round_opened_at, now_usec);
         votes->n_agreed++;
@@ -361,7 +365,7 @@ void check_votes_answer(Verdict *verdict, CheckVotes *votes, size_t voter, const
 
         ballot_answer(&votes->ballot, voter, answer);
         tally = ballot_tally_answers(&votes->ballot);
-        if (tally_majority(&tally) != CHECK_UNKNOWN || !tally_is_open(&tally, check_votes_state(votes)))
+        if (!tally_is_open(&tally, check_votes_state(votes)))
                 close_round(verdict, votes, now_usec);
 }
 
@@ -385,7 +389,8 @@ static bool awaits_programs(const Verdict *verdict, const CheckVotes *votes, use
         const usec_t latest = usec_add(
                         votes->round_opened_at, check_timeout(votes->check) + program_wait(verdict, votes));
 
-        return now_usec < latest && tally.ok + tally.not_ok + tally.abstained < majority_of(tally.n);
+        return now_usec < latest &&
+               tally.ok + tally.not_ok + tally.abstained < ballot_needs(&votes->ballot, CHECK_UP);
 }
 
 void check_votes_act(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {

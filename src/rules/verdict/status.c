@@ -143,7 +143,7 @@ static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckVie
         usec_t majority_at = ballot_majority_at(&votes->ballot);
         usec_t last = MAX(majority_at, MAX(votes->majority_at, began));
 
-        view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after &&
+        view->stale = !ballot_can_decide(&votes->ballot, view->ok, view->not_ok) && last < fresh_after &&
                       !votes->awaits_beat;
         view->stale_for = view->stale ? fresh_after - last : 0;
 }
@@ -167,7 +167,7 @@ static CheckView *view_from_votes(
                 const Verdict *verdict, const CheckVotes *votes, bool with_votes, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         Tally tally = ballot_tally(&votes->ballot, fresh_after);
-        g_autoptr(GPtrArray) reasons = check_votes_reasons(votes, fresh_after);
+        g_autoptr(GPtrArray) reasons = check_votes_reasons(verdict, votes, fresh_after);
         CheckView *view = view_new(votes);
 
         view->live = true;

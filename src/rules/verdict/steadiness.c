@@ -39,7 +39,8 @@ static bool is_failing(const TrackRecord *track) {
 }
 
 static Steadiness find_steadiness(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
-        const size_t majority = majority_of(votes->ballot.n);
+        const size_t to_fail = ballot_needs(&votes->ballot, CHECK_DOWN);
+        const size_t to_pass = ballot_needs(&votes->ballot, CHECK_UP);
         size_t n_unstable = 0, n_failing = 0, n_calm = 0, n_steady = 0;
 
         for (size_t i = 0; i < votes->ballot.n; i++) {
@@ -50,13 +51,13 @@ static Steadiness find_steadiness(const Verdict *verdict, const CheckVotes *vote
                 n_calm += is_calm(track);
                 n_steady += track->is_steady;
         }
-        if (n_unstable >= majority)
+        if (n_unstable >= to_fail)
                 return STEADINESS_UNSTABLE;
-        if (n_failing >= majority)
+        if (n_failing >= to_fail)
                 return STEADINESS_FAILING;
-        if (n_steady >= majority)
+        if (n_steady >= to_pass)
                 return STEADINESS_STEADY;
-        return n_calm >= majority ? STEADINESS_CALM : STEADINESS_UNKNOWN;
+        return n_calm >= to_pass ? STEADINESS_CALM : STEADINESS_UNKNOWN;
 }
 
 bool check_votes_is_marked(const CheckVotes *votes) {
@@ -73,7 +74,7 @@ bool check_votes_is_erratic(const Verdict *verdict, const CheckVotes *votes, use
                 return false;
         for (size_t i = 0; i < votes->ballot.n; i++)
                 n += track_of(verdict, votes, i, now_usec)->is_erratic;
-        return check_votes_is_marked(votes) || n >= majority_of(votes->ballot.n);
+        return check_votes_is_marked(votes) || n >= ballot_needs(&votes->ballot, CHECK_DOWN);
 }
 
 bool steadiness_update(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
@@ -142,7 +143,7 @@ FailureAges verdict_failure_ages(const Verdict *verdict, const char *check_id, u
                 }
         }
 
-        majority = majority_of(votes->ballot.n);
+        majority = ballot_needs(&votes->ballot, CHECK_DOWN);
         qsort(first, n_first, sizeof *first, compare_ages);
         qsort(last, n_last, sizeof *last, compare_ages);
         if (n_first >= majority)
@@ -195,7 +196,7 @@ static bool majority_blames(
 
         for (size_t i = 0; i < votes->ballot.n; i++)
                 n += g_strcmp0(track_of(verdict, votes, i, now_usec)->bad_server, server) == 0;
-        return n >= majority_of(votes->ballot.n);
+        return n >= ballot_needs(&votes->ballot, CHECK_DOWN);
 }
 
 char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
@@ -206,6 +207,11 @@ char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t 
                 return NULL;
         text = g_string_new(NULL);
         append_track(text, mildest, majority_blames(verdict, votes, mildest->bad_server, now_usec));
+        if (votes->ballot.each_host) {
+                g_autofree char *hosts = verdict_unstable_nodes(verdict, votes->record->id, now_usec);
+
+                g_string_append_printf(text, EACH_HOST_ADDITION, hosts);
+        }
         return cleaned(text);
 }
 

@@ -158,7 +158,7 @@ GPtrArray *verdict_unprobed_reasons(const Verdict *verdict, const char *check_id
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         Tally tally = ballot_tally(&votes->ballot, fresh_after);
         const CheckState seen = tally_majority(&tally);
-        g_autoptr(GPtrArray) of_votes = check_votes_reasons(votes, fresh_after);
+        g_autoptr(GPtrArray) of_votes = check_votes_reasons(verdict, votes, fresh_after);
         GPtrArray *reasons = NULL;
 
         add_missing_votes(verdict, votes, fresh_after, &reasons);

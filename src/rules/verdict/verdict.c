@@ -134,7 +134,7 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
                 return;
 
         if (!check_keeps_reach(old->object, votes->check)) {
-                votes->earned = (Earned){};
+                earned_forget(votes);
                 votes->has_new_server = true;
         }
         votes->probes_since = votes->check->revision;
@@ -200,6 +200,7 @@ static void follow_check(Verdict *verdict, const Value *value, const char *check
         choose_voters(verdict, votes, value, now_usec);
         certificates_configure(votes, (Record *) value_find(value, RECORD_CERTIFICATE, check_id));
         change_status(verdict, votes, (Record *) value_find(value, RECORD_STATUS, check_id), now_usec);
+        each_host_configure(verdict, votes, now_usec);
         earned_configure(verdict, votes, now_usec);
 }
 
@@ -213,13 +214,16 @@ static const char *cluster_proxy(const Value *value) {
 static void follow_cluster(Verdict *verdict, const Value *before, usec_t now_usec) {
         const Value *value = verdict->value;
         const bool has_new_proxy = g_strcmp0(cluster_proxy(before), cluster_proxy(value)) != 0;
+        const RecordKinds of_places = RECORD_BIT(RECORD_PEER) | RECORD_BIT(RECORD_LEVEL);
+        const bool may_move_places = has_new_proxy || value_differs(before, value, of_places);
 
         if (!has_new_proxy && !voters_may_differ(before, value))
                 return;
         FOREACH (CheckVotes, votes, verdict->checks) {
-                if (has_new_proxy)
-                        votes->place_of_target = check_target_place(value, votes->check);
+                if (may_move_places)
+                        earned_move_place(votes, check_target_place(value, votes->check));
                 choose_voters(verdict, votes, value, now_usec);
+                each_host_configure(verdict, votes, now_usec);
                 earned_configure(verdict, votes, now_usec);
         }
 }
@@ -325,6 +329,7 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
                         now_usec >= usec_add(votes->changed_at, verdict->timing.view_refresh))
                 check_votes_changed(verdict, votes, now_usec);
         certificates_count(verdict, votes, slot, now_usec);
+        earned_note_vote(verdict, votes, slot, now_usec);
 }
 
 void verdict_observe(Verdict *verdict, const char *node_id, Observation *observation, usec_t now_usec) {
@@ -499,7 +504,7 @@ bool verdict_is_contradicted(const Verdict *verdict, const char *check_id) {
 
 /* A round in an outage ends once the check cannot come up. With two voters, one failure ends it. */
 static bool keeps_down(const Tally *tally) {
-        return tally->not_ok > 0 && 2 * tally->not_ok >= tally->n;
+        return tally->not_ok > 0 && (tally->each_host || 2 * tally->not_ok >= tally->n);
 }
 
 bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec_t since) {

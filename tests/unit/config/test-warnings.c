@@ -377,7 +377,7 @@ static void test_separate_disks(void) {
         _cleanup_(document_freep) Document *document = parse(DISKS("c, b"));
         g_autoptr(GPtrArray) warnings = warnings_find(document, /* before= */ NULL, NOW);
 
-        assert_warnings(DISKS(""), OUTVOTED);
+        assert_warnings(DISKS(""), ""); /* it stands for each host */
         assert_warnings(DISKS("c, b"), OUTVOTED);
         assert_warnings(DISKS("b, n2"), "");
         assert_warnings_at(DISKS(""), DISKS("a, b, c"), NOW, OUTVOTED);
@@ -436,7 +436,7 @@ static void test_own_host_of_commands(void) {
                 g_test_message("%s", check.target);
                 g_assert_cmpint(check_runs_on_its_node(&check), ==, cases[i].subject == OWN);
                 g_assert_cmpint(check_means_several_hosts(&check, document->peers), ==,
-                                cases[i].subject != OTHER);
+                                cases[i].subject == UNCLEAR);
         }
 }
 
