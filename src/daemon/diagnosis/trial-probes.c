@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/trial.h"
+#include "base/list.h"
 #include "base/names.h"
 #include "cluster/verified-server.h"
 #include "config/validate.h"
@@ -155,6 +156,8 @@ static TrialProbe *start(TrialProbes *probes, const char *origin, const TryParam
         probe_set_trial(run->probe);
         if (params->is_lone_voter)
                 probe_set_lone_voter(run->probe);
+        if (params->has_fence && !strv_has(params->trusted, local_node_id(probes->local)))
+                prober_set_fence(probes->prober, run->probe, params->trusted);
         if (has_verified_before(probes->local->value, params->check))
                 probe_set_verified_before(run->probe);
         return run;

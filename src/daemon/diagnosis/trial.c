@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "cluster/secret-tries.h"
 #include "diagnosis/private-checks.h"
 #include "node/poll.h"
 #include "wire/codec.h"
@@ -128,7 +129,11 @@ static Voters choose_voters(const Value *value, const Value *planned, const Chec
 static void ask_voters(Inquiry *inquiry, const Check *check) {
         LocalNode *local = inquiry->trials->local;
         const Voters voters = choose_voters(local->value, inquiry->planned, check);
-        const TryParams params = { .check = (Check *) check, .is_lone_voter = voters.n == 1 };
+        g_auto(GStrv) trusted = secret_fence_of(inquiry->planned, check, /* node_id= */ "");
+        const TryParams params = { .check = (Check *) check,
+                .is_lone_voter = voters.n == 1,
+                .has_fence = trusted != NULL,
+                .trusted = trusted };
         _cleanup_(secret_freep) char *text = codec_encode_text(&try_params_type, &params);
         const PollQuestion question = {
                 .method = METHOD_TRY,

@@ -16,6 +16,7 @@ room_sources = files(
         'quorum-file.c',
         'quota.c',
         'resolvers-file.c',
+        'shared-interfaces.c',
         'targets.c',
         'test-messages.c',
         'watched-file.c',

@@ -8,10 +8,15 @@
 #include "effects/drop-journal.h"
 #include "effects/node-journal.h"
 #include "effects/resolvers-file.h"
+#include "effects/shared-interfaces.h"
+#include "model/dns.h"
 #include "node/identity-files.h"
 #include "probes/probe.h"
+#include "probes/secret-fence.h"
+#include "probes/uplink-control.h"
 
 #define OVERLOAD_USEC USEC_PER_MINUTE /* after the last probe that began late */
+#define UPLINK_TEST_USEC (3 * USEC_PER_SEC)
 
 typedef struct Running {
         Prober *prober;
@@ -31,6 +36,7 @@ struct Prober {
         GHashTable *running;   /* number -> Running */
         GHashTable *abstained; /* check ID -> reason, so that only changes are logged */
         DropJournal *drops;
+        UplinkControl *uplink_test; /* NULL: none runs */
         bool overloaded; /* as last logged */
 };
 
@@ -98,6 +104,7 @@ Prober *prober_free(Prober *prober) {
         g_hash_table_unref(prober->running);
         g_hash_table_unref(prober->abstained);
         (void) drop_journal_free(prober->drops);
+        (void) uplink_control_free(prober->uplink_test);
         (void) probe_context_free(prober->context);
         (void) network_free(prober->network);
         g_strfreev(prober->dns_memory.servers);
@@ -218,6 +225,12 @@ static bool is_down(const Prober *prober, const Check *check) {
         return status && status->state == CHECK_DOWN;
 }
 
+void prober_set_fence(const Prober *prober, Probe *probe, char *const *trusted) {
+        g_auto(GStrv) interfaces = shared_interfaces(prober->local, trusted);
+
+        probe_set_fence(probe, interfaces);
+}
+
 void prober_start(Prober *prober, const CoreEffect *effect) {
         Running *running = g_new0(Running, 1);
 
@@ -228,11 +241,36 @@ void prober_start(Prober *prober, const CoreEffect *effect) {
                         effect->probe.due, on_probe_done, running);
         if (effect->probe.is_lone_voter)
                 probe_set_lone_voter(running->probe);
+        if (effect->probe.fence)
+                prober_set_fence(prober, running->probe, effect->probe.fence);
         if (check_may_have_verified_server(core_value(prober->local->core), running->check->object))
                 probe_set_verified_before(running->probe);
         if (is_down(prober, running->check->object))
                 probe_set_check_down(running->probe);
         (void) g_hash_table_insert(prober->running, &running->number, running);
+}
+
+static void on_uplink_tested(void *userdata, bool is_dead) {
+        Prober *prober = userdata;
+
+        prober->uplink_test = uplink_control_free(prober->uplink_test);
+        core_uplink_tested(prober->local->core, instant_now(), is_dead);
+        local_defer(prober->local);
+}
+
+void prober_test_uplink(Prober *prober) {
+        const ClusterMeta *meta = value_meta(core_value(prober->local->core));
+        g_autofree char *servers = meta && meta->resolvers ? resolvers_join(meta->resolvers) : NULL;
+        Resolver *resolver;
+
+        /* Without the test, a missing beat counts. */
+        if (prober->uplink_test || network_resolver(prober->network, servers, &resolver) < 0)
+                return;
+        dns_controls_survey(resolver_controls(resolver));
+        if (uplink_control_new(prober->network->event, resolver, now_boottime() + UPLINK_TEST_USEC,
+                            UPLINK_TEST_USEC, &prober->uplink_test) >= 0)
+                uplink_control_judge(prober->uplink_test, on_uplink_tested, prober);
+        (void) resolver_release(resolver);
 }
 
 void prober_cancel(Prober *prober, uint64_t number) {

@@ -7,6 +7,7 @@
 #include "effects/measurements.h"
 #include "node/local.h"
 
+struct Probe;
 typedef struct Prober Prober;
 typedef struct ProbeContext ProbeContext; /* probes/probe.h */
 
@@ -25,6 +26,9 @@ ProbeContext *prober_context(Prober *prober);
 
 void prober_start(Prober *prober, const CoreEffect *effect); /* CORE_PROBE */
 void prober_cancel(Prober *prober, uint64_t number);         /* ignores unknown numbers */
+void prober_test_uplink(Prober *prober); /* for CORE_TEST_UPLINK */
+/* trusted: of secret_fence_of() */
+void prober_set_fence(const Prober *prober, struct Probe *probe, char *const *trusted);
 
 /* Forgets the results of checks that were removed or are now probed differently. */
 void prober_committed(Prober *prober, const Value *before, const Delta *delta);

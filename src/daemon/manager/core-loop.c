@@ -119,6 +119,9 @@ static void run_effect(Manager *m, CoreEffect *effect) {
         case CORE_PROBE:
                 prober_start(m->prober, effect);
                 return;
+        case CORE_TEST_UPLINK:
+                prober_test_uplink(m->prober);
+                return;
         case CORE_DELIVER:
                 message_sender_start(m->sender, effect);
                 return;

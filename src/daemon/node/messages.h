@@ -58,6 +58,8 @@ DECLARE_OBJECT(TestCheckParams, test_check_params);
 typedef struct TryParams {
         Check *check;
         bool is_lone_voter;
+        bool has_fence;  /* for all nodes but the trusted ones: cluster/secret-tries.h */
+        char **trusted;  /* their IDs */
 } TryParams;
 DECLARE_OBJECT(TryParams, try_params);
 

@@ -2,6 +2,8 @@
 #include "net/address-order.h"
 
 #include <assert.h>
+#include <ifaddrs.h>
+#include <string.h>
 #include <sys/socket.h>
 
 #include "base/cleanup.h"
@@ -49,6 +51,27 @@ bool address_has_route(const Address *address) {
         Address source;
 
         return find_source(address, &source);
+}
+
+/* The interface that has the source address. Unlike a route, that is also right for an own address. */
+char *address_interface(const Address *destination) {
+        struct ifaddrs *list;
+        char *name = NULL;
+        Address source;
+
+        if (!find_source(destination, &source) || getifaddrs(&list) < 0)
+                return NULL;
+        for (const struct ifaddrs *i = list; i && !name; i = i->ifa_next) {
+                Address own = { .length = source.length };
+
+                if (!i->ifa_addr || i->ifa_addr->sa_family != source.sa.sa_family)
+                        continue;
+                memcpy(&own.in6, i->ifa_addr, own.length);
+                if (address_is_same_host(&own, &source))
+                        name = g_strndup(i->ifa_name, strcspn(i->ifa_name, ":")); /* "eth0:1" is a label */
+        }
+        freeifaddrs(list);
+        return name;
 }
 
 bool address_is_public(const Address *address) {

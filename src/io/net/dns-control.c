@@ -495,6 +495,14 @@ void dns_controls_note_online(DnsControls *controls) {
         controls->is_online = true;
 }
 
+void dns_controls_survey(DnsControls *controls) {
+        assert(controls);
+
+        follow_servers(controls);
+        if (!controls->survey && needs_survey(controls))
+                survey(controls, KNOWN_NAME, DNS_TYPE_A);
+}
+
 static void start_uplink_test(DnsControls *controls) {
         DnsControl *control = dns_control_new(controls, /* name= */ "", DNS_TYPE_A, RESOLVER_TRY_USEC);
 

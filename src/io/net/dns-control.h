@@ -22,6 +22,8 @@ DnsControls *dns_controls_free(DnsControls *controls); /* after all its DnsContr
 void dns_controls_note(DnsControls *controls, const DnsMessage *message);
 /* A target on the internet has answered a probe. */
 void dns_controls_note_online(DnsControls *controls);
+/* Learns whether the servers reach the internet, unless that is known. A lookup does this by itself. */
+void dns_controls_survey(DnsControls *controls);
 /* The result of a test of the uplink that has ended after since_usec. LOOKUP_BLAME_RESOLVER: it is dead.
  * LOOKUP_BLAME_OPEN: a test runs now, so ask again; with is_final, its replies so far decide instead.
  * All callers share one test, because a flood of questions would make a working resolver fail. */

@@ -10,6 +10,7 @@
 #include "probes/last-logins.h"
 #include "probes/late-logins.h"
 #include "probes/probe.h"
+#include "probes/secret-fence.h"
 #include "probes/token-logins.h"
 #include "probes/uplink-control.h"
 #include "schedule/program-queue.h"
@@ -80,6 +81,7 @@ struct Probe {
         ProgramTicket ticket;
 
         DnsServers *search; /* for the name servers of the check; the kind starts after it */
+        SecretFence *fence; /* the kind starts after it, too */
         char *dns_servers;  /* of the check or the cluster; NULL: of the node */
         Resolver *resolver; /* for these */
         usec_t patience;    /* of a lookup, see resolve_start() */
@@ -107,6 +109,7 @@ struct Probe {
 Probe *probe_start_pinned(
                 Probe *parent, const char *host, const char *address, probe_done_t done, void *userdata);
 extern const ProbeVTable each_address_probe;
+void probe_start_kind(Probe *probe); /* or its fence; may end the probe */
 
 /* probe-progress.c */
 Probe *probe_context_next(const ProbeContext *context); /* the probe to begin next; NULL: none waits */

@@ -41,6 +41,7 @@ room_sources = files(
         'rdap.c',
         'redis.c',
         'registries.c',
+        'secret-fence.c',
         'server-facts.c',
         'starttls.c',
         'stream-search.c',

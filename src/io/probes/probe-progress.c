@@ -98,6 +98,7 @@ void probe_wait_for_place(Probe *probe) {
 void probe_release(Probe *probe) {
         probe->timer = sd_event_source_disable_unref(probe->timer);
         probe->search = dns_servers_free(probe->search);
+        probe->fence = secret_fence_free(probe->fence);
         probe->vtable->cancel(probe);
         probe->resolver = resolver_release(probe->resolver);
         program_queue_leave(probe->context->programs, &probe->ticket);

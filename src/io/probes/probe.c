@@ -60,6 +60,8 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
                 probe->late = true;
         if (probe->search)
                 dns_servers_expire(probe->search);
+        else if (probe->fence)
+                secret_fence_expire(probe);
         else
                 probe->vtable->expired(probe);
         return 0;
@@ -173,6 +175,16 @@ static void finish_unstarted(Probe *probe, int error) {
         probe_finish(probe, OBSERVATION_ABSTAINED, detail);
 }
 
+void probe_start_kind(Probe *probe) {
+        int r;
+
+        if (probe->fence)
+                return secret_fence_start(probe);
+        r = probe->vtable->start(probe);
+        if (r < 0)
+                finish_unstarted(probe, r);
+}
+
 static void on_servers_found(void *userdata, const DnsServersAnswer *answer) {
         Probe *probe = userdata;
         Resolver *finder = probe->resolver;
@@ -192,12 +204,10 @@ static void on_servers_found(void *userdata, const DnsServersAnswer *answer) {
         g_free(probe->dns_servers);
         probe->dns_servers = g_strdup(answer->servers);
         r = network_resolver(probe->context->network, probe->dns_servers, &probe->resolver);
-        if (r >= 0) {
-                (void) resolver_release(finder);
-                r = probe->vtable->start(probe);
-        }
         if (r < 0)
-                finish_unstarted(probe, r);
+                return finish_unstarted(probe, r);
+        (void) resolver_release(finder);
+        probe_start_kind(probe);
 }
 
 static int probe_begin(Probe *probe) {
@@ -223,8 +233,10 @@ static int probe_begin(Probe *probe) {
         r = network_resolver(probe->context->network, probe->dns_servers, &probe->resolver);
         if (r < 0)
                 return r;
-        if (probe->parent || !resolvers_have_name(probe->check->resolvers))
-                return probe->vtable->start(probe);
+        if (probe->parent || !resolvers_have_name(probe->check->resolvers)) {
+                probe_start_kind(probe);
+                return 0;
+        }
         probe->search = dns_servers_find(probe->context->network->event, probe->resolver,
                         probe->check->resolvers, probe->patience, on_servers_found, probe);
         return 0;

@@ -336,6 +336,24 @@ bool transport_is_up(const Transport *transport, const char *node_id) {
         return connection_to(transport, node_id);
 }
 
+bool transport_peer_address(
+                const Transport *transport, const char *node_id, Address *ret, bool *ret_is_advertised) {
+        const Connection *connection = connection_to(transport, node_id);
+        const Link *link = link_by_node_id(transport, node_id);
+        g_autofree char *host = NULL;
+        uint16_t port;
+
+        /* The text has an IPv4 address as such, also if a socket of IPv6 has accepted the connection. */
+        if (!connection || !link || address_split(connection->address_text, &host, &port) < 0 ||
+                        address_from_string(host, ret) < 0)
+                return false;
+        address_set_port(ret, port);
+        *ret_is_advertised = connection->dialled;
+        for (size_t i = 0; i < link->n_addresses; i++)
+                *ret_is_advertised = *ret_is_advertised || address_is_same_host(&link->addresses[i], ret);
+        return true;
+}
+
 usec_t transport_silence(const Transport *transport, const char *node_id) {
         Connection *connection;
 

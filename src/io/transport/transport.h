@@ -9,6 +9,7 @@
 
 #include "consensus/rejection.h"
 #include "model/peer.h"
+#include "net/address.h"
 #include "net/network.h"
 #include "transport/identity.h"
 
@@ -141,6 +142,10 @@ void transport_set_token_key(Transport *transport, const JoinKey *key, usec_t ex
 
 /* questions */
 bool transport_is_up(const Transport *transport, const char *node_id);
+/* The other end of the connection to that peer. False: it is not up. *ret_is_advertised: this node would dial
+ * that address too, so no forwarder of a port has put its own in its place. */
+bool transport_peer_address(
+                const Transport *transport, const char *node_id, Address *ret, bool *ret_is_advertised);
 /* since the last byte from that peer; USEC_INFINITY when it is not up */
 usec_t transport_silence(const Transport *transport, const char *node_id);
 /* Whether a long message is under way in either direction. If so, *ret_received has the bytes that have come

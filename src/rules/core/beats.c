@@ -21,6 +21,7 @@
 #define LOOK_EVERY_USEC USEC_PER_MINUTE         /* the wall clock may be set meanwhile */
 #define REPLACED_USEC (5 * USEC_PER_MINUTE)     /* a replaced failure must end, also without a verdict */
 #define PAST_DEADLINE_USEC (10 * USEC_PER_MSEC) /* then the other nodes find the beat overdue too */
+#define OVERDUE_USEC (5 * USEC_PER_SEC)         /* a punctual job causes no test of the uplink */
 #define CALLERS_MAX 64                          /* that wait, for one check */
 
 typedef struct Report {
@@ -556,8 +557,25 @@ static void await_first_beat(Core *core, Instant now, const BeatWatch *watch) {
                 core->beats->look_at = MIN(core->beats->look_at, now.boottime + MIN(rest, LOOK_EVERY_USEC));
 }
 
-/* Finds when a missing beat next changes the vote. The regular votes cover a clock that is set. */
+static usec_t overdue_at(const BeatWatch *watch, Instant now) {
+        return usec_add(next_beat_at(watch, now), MIN(OVERDUE_USEC, watch->grace / 4));
+}
+
+UplinkNeed beats_need_of_uplink(const Core *core, Instant now, const char *check_id) {
+        const BeatWatch *watch = g_tree_lookup(core->beats->watches, check_id);
+
+        if (!watch || !watch->last->over_http)
+                return UPLINK_UNNEEDED;
+        if (value_is_down(core->value, check_id) && !beat_has_findings(watch->last))
+                return UPLINK_NEEDED_LATER;
+        return watch->last->started_at > 0 || now.realtime >= overdue_at(watch, now) ? UPLINK_NEEDED_NOW
+                                                                                     : UPLINK_NEEDED_LATER;
+}
+
+/* Finds when a missing beat next changes the vote, or needs a test of the uplink. The regular votes cover a
+ * clock that is set. */
 static void await_deadline(Beats *beats, Instant now, BeatWatch *watch) {
+        const bool may_test_uplink = watch->last->over_http && value_n_voters(beats->value) == 1;
         const Check *check = watch->check->object;
         const usec_t chance = missed_beat_next_chance(check, watch->calendar, watch->last, now.realtime);
         const bool limits_run = check->max_runtime > 0 && watch->last->started_at > 0;
@@ -565,6 +583,7 @@ static void await_deadline(Beats *beats, Instant now, BeatWatch *watch) {
                 usec_sub(usec_add(next_beat_at(watch, now), watch->grace), now.realtime),
                 usec_sub(usec_add(chance, watch->grace), now.realtime),
                 limits_run ? usec_sub(check->max_runtime, running_for(watch, now)) : 0,
+                may_test_uplink ? usec_sub(overdue_at(watch, now), now.realtime) : 0,
         };
 
         watch->vote_at = USEC_INFINITY;

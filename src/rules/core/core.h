@@ -82,6 +82,7 @@ void core_written(Core *core, Instant now, uint64_t number, int error);
 void core_probed(Core *core, Instant now, uint64_t number, Observation *observation);
 /* The probe did not begin, because another probe of the check takes its place. */
 void core_probe_dropped(Core *core, uint64_t number);
+void core_uplink_tested(Core *core, Instant now, bool is_dead); /* for CORE_TEST_UPLINK */
 /* The target of the check reported a change: see schedule_hasten(). */
 void core_hasten(Core *core, Instant now, const char *check_id);
 /* Reads only result, retry_after_usec and answer. Use ATTEMPT_UNREACHED also for a missing credential. */

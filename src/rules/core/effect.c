@@ -40,6 +40,7 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
         case CORE_PROBE:
         case CORE_ROUND:
                 (void) record_unref(effect->probe.check);
+                g_strfreev(effect->probe.fence);
                 break;
         case CORE_DELIVER:
                 (void) record_unref(effect->deliver.alert);
@@ -95,6 +96,7 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 break;
         case CORE_HISTORY_READ:
         case CORE_CANCEL:
+        case CORE_TEST_UPLINK:
         case CORE_MASTER:
         case CORE_PREPARED:
         case CORE_HOLDERS:

@@ -24,6 +24,7 @@ typedef enum CoreEffectKind {
         CORE_HISTORY_STORE, /* history_store: see core/history.h */
         CORE_HISTORY_READ,  /* history_read: likewise */
         CORE_DIAL,          /* dial: see DialEffect, then core_dialled() */
+        CORE_TEST_UPLINK,   /* see core/uplink.h, then core_uplink_tested() */
 
         /* to report */
         CORE_ANSWER,    /* answer: the result of core_submit() */
@@ -56,6 +57,7 @@ typedef struct ProbeEffect {
         uint64_t round;     /* 0: none */
         usec_t due;         /* CLOCK_BOOTTIME */
         bool is_lone_voter; /* no other node votes on the check */
+        char **fence;       /* of secret_fence_of() */
 } ProbeEffect;
 
 typedef struct DeliverEffect {

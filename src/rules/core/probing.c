@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "cluster/changed-checks.h"
+#include "cluster/secret-tries.h"
 #include "cluster/voters.h"
 #include "core/state.h"
 #include "model/reason.h"
@@ -33,6 +34,7 @@ void probing_start(Core *core, Record *check, uint64_t round, usec_t due) {
         running->due = effect->probe.due = due;
         effect->probe.is_lone_voter =
                         check_voters(core->value, check->object).n == 1 && !only_tries(core, check);
+        effect->probe.fence = secret_fence_of(core->value, check->object, core->node_id);
         g_ptr_array_add(core->probes, running);
 }
 
@@ -161,6 +163,21 @@ static void try_after_recovery(Core *core, const Value *before, const char *chec
                 schedule_hasten(core->schedule, check_id, now_usec);
 }
 
+/* The nodes after it wait for its result. */
+static void take_turns(Core *core, const Value *before, usec_t now_usec) {
+        g_autoptr(GPtrArray) ids =
+                        checks_with_changed_records(before, core->value, RECORD_BIT(RECORD_REACH));
+
+        FOREACH (const char, id, ids) {
+                const Reachers *old = value_object(before, RECORD_REACH, id);
+                const Reachers *record = value_object(core->value, RECORD_REACH, id);
+
+                if (record && strv_has(record->trying, core->node_id) &&
+                                !(old && strv_has(old->trying, core->node_id)))
+                        schedule_hasten(core->schedule, id, now_usec);
+        }
+}
+
 void probing_follow_states(Core *core, const Value *before, Instant now) {
         g_autoptr(GPtrArray) ids =
                         checks_with_changed_records(before, core->value, RECORD_BIT(RECORD_STATUS));
@@ -170,16 +187,30 @@ void probing_follow_states(Core *core, const Value *before, Instant now) {
                 follow_pace(core, id, &instant);
                 try_after_recovery(core, before, id, now.boottime);
         }
+        take_turns(core, before, now.boottime);
+}
+
+/* lost_since: of uplink_lost_since(), before the news */
+static void follow_uplink(Core *core, usec_t lost_since, Instant now) {
+        if (lost_since > 0 && uplink_lost_since(core->uplink, core->value) == 0)
+                notifier_set_offline(core->notifier, usec_sub(now.realtime, now.boottime - lost_since),
+                                now.realtime);
 }
 
 static void note_uplink(Core *core, const Observation *observation, const CoordinatorNow *now) {
         const usec_t lost_since = uplink_lost_since(core->uplink, core->value);
 
         uplink_note_probe(core->uplink, core->value, observation, now->now_usec);
-        if (lost_since > 0 && uplink_lost_since(core->uplink, core->value) == 0)
-                notifier_set_offline(core->notifier,
-                                usec_sub(now->realtime_usec, now->now_usec - lost_since),
-                                now->realtime_usec);
+        follow_uplink(core, lost_since, (Instant){ now->now_usec, now->realtime_usec });
+}
+
+void core_uplink_tested(Core *core, Instant now, bool is_dead) {
+        const usec_t lost_since = uplink_lost_since(core->uplink, core->value);
+
+        now = core_now(core, now);
+        core_happened(core, now);
+        uplink_note_test(core->uplink, is_dead, now.boottime);
+        follow_uplink(core, lost_since, now);
 }
 
 static void note_probe(Core *core, Observation *observation, const CoordinatorNow *now) {
@@ -291,10 +322,19 @@ bool probing_is_in_core(const Record *record) {
         return check->type == CHECK_BEAT || check->type == CHECK_NODE;
 }
 
+static void test_uplink(Core *core, Instant now, const char *check_id) {
+        const UplinkNeed need = beats_need_of_uplink(core, now, check_id);
+
+        if (uplink_begin_test(core->uplink, core->value, check_id, need, now.boottime))
+                (void) core_emit(core, CORE_TEST_UPLINK);
+}
+
 void probing_run_in_core(Core *core, Instant now, const CoreEffect *effect) {
         const Check *check = effect->probe.check->object;
         Observation *observation;
 
+        if (check->type == CHECK_BEAT)
+                test_uplink(core, now, check->id);
         if (check->type == CHECK_BEAT)
                 observation = beats_observe(core, now, check->id);
         else

@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "core/uplink.h"
 
+#include "base/limits.h"
 #include "model/reason.h"
+
+#define TEST_PAUSE_USEC (INTERVAL_DEFAULT_USEC - 5 * USEC_PER_SEC) /* so each regular vote may test */
 
 struct Uplink {
         GHashTable *reached; /* IDs of the checks whose last result came from a public address */
         usec_t worked_at;
         char *witness; /* ID of the check that has found it lost; NULL: it works */
+        char *tester;  /* ID of the beat check that has caused the last test; NULL: there was none */
+        usec_t tested_at;
+        bool is_test_needless; /* the last one only learned about the resolvers */
 };
 
 Uplink *uplink_new(void) {
@@ -19,6 +25,7 @@ Uplink *uplink_new(void) {
 Uplink *uplink_free(Uplink *uplink) {
         g_hash_table_unref(uplink->reached);
         g_free(uplink->witness);
+        g_free(uplink->tester);
         g_free(uplink);
         return NULL;
 }
@@ -64,6 +71,45 @@ void uplink_note_probe(Uplink *uplink, const Value *value, const Observation *ob
         }
         uplink->worked_at = now_usec;
         add_reached(uplink, value, id);
+}
+
+static bool needs_test(const Uplink *uplink, const char *check_id, UplinkNeed need, usec_t now_usec) {
+        const usec_t known_at = MAX(uplink->worked_at, uplink->is_test_needless ? 0 : uplink->tested_at);
+
+        if (!uplink->tester && uplink->worked_at == 0)
+                return need != UPLINK_UNNEEDED;
+        if (known_at > 0 && now_usec < known_at + TEST_PAUSE_USEC)
+                return false;
+        return need == UPLINK_NEEDED_NOW || g_strcmp0(uplink->witness, check_id) == 0;
+}
+
+bool uplink_begin_test(
+                Uplink *uplink, const Value *value, const char *check_id, UplinkNeed need, usec_t now_usec) {
+        const bool is_lost = uplink_lost_since(uplink, value) > 0;
+
+        /* Only the check that has found the loss looks for its end. */
+        if (value_n_voters(value) > 1 || (is_lost && !g_str_equal(uplink->witness, check_id)))
+                return false;
+        if (!needs_test(uplink, check_id, need, now_usec))
+                return false;
+        g_free(uplink->tester);
+        uplink->tester = g_strdup(check_id);
+        uplink->tested_at = now_usec;
+        uplink->is_test_needless = need != UPLINK_NEEDED_NOW && !is_lost;
+        return true;
+}
+
+void uplink_note_test(Uplink *uplink, bool is_dead, usec_t now_usec) {
+        const bool was_witness = g_strcmp0(uplink->witness, uplink->tester) == 0;
+
+        if (!is_dead && was_witness)
+                g_clear_pointer(&uplink->witness, g_free);
+        if (!is_dead || was_witness)
+                return;
+        /* The last test may be a day old, and the loss must not be dated that far back. */
+        uplink->worked_at = MAX(uplink->worked_at, MAX(usec_sub(now_usec, INTERVAL_DEFAULT_USEC), 1));
+        g_free(uplink->witness);
+        uplink->witness = g_strdup(uplink->tester);
 }
 
 usec_t uplink_lost_since(const Uplink *uplink, const Value *value) {
