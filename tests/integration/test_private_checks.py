@@ -81,5 +81,56 @@ def test_a_public_site_that_blocks_two_nodes_is_down() -> None:
         assert "No check works only" in lan.alpha.quctl("check", "private").stdout
 
 
+def test_only_the_own_network_gets_the_password() -> None:
+    """alpha and bravo share a LAN with the target. charlie has another machine at its address."""
+    with Home() as home:
+        network, (alpha, bravo, charlie) = home.network, home.cluster.nodes
+        for number, node in enumerate((alpha, bravo), 1):
+            netns.run("ip", "-n", node.namespace, "addr", "add", f"192.168.1.{number}/24", "dev", "eth0")
+        netns.run("ip", "-n", network.world, "addr", "add", "192.168.1.50/24", "dev", "eth0")
+        netns.run("ip", "-n", charlie.namespace, "addr", "add", "192.168.1.50", "dev", "lo")
+        netns.run("ip", "-n", charlie.namespace, "route", "add", "192.168.1.0/24", "dev", "eth0")
+        nas, stranger = (harness.HttpTarget("192.168.1.50", 80, where).start()
+                         for where in (network.world, charlie.namespace))
+        home.callback(nas.stop)
+        home.callback(stranger.stop)
+        home.start("192.168.1.1:9901")
+        alpha.quctl("node", "add", "192.168.1.2:9901", "--name", "bravo", "--token", home.token_of(bravo))
+        alpha.quctl(*home.add_words(charlie, "charlie"))
+
+        check = "check", "add", "http", "nas", nas.url, "--user", "admin", "--password", "tulip", *QUICK
+        tried = flat(alpha.quctl(*check, "--dry-run").stdout)
+        assert "only alpha and bravo vote" in tried and "not tried" in tried, tried
+        alpha.quctl(*check)
+        wait_for("the LAN votes", lambda: voters(charlie, "nas") == ["alpha", "bravo"])
+        charlie.quctl("check", "wait", "nas", "--timeout=30s")
+        why = flat(charlie.quctl("why", "nas").stdout)
+        assert "charlie has not reached it" in why and "--nodes" in why, why
+        assert stranger.requests == 0
+
+        alpha.quctl("check", "edit", "nas", "--nodes", "alpha,bravo,charlie")
+        wait_for("charlie probes", lambda: stranger.requests > 0)
+
+
+def test_one_host_of_three_fails() -> None:
+    with Home() as home:
+        alpha = home.alpha
+        home.start(f"{alpha.address}:9901")
+        for name, node in zip(("alpha", "bravo", "charlie"), home.cluster.nodes):
+            home.serve(name, "127.0.0.1", 8080, node.namespace)
+        home.watch("app", "localhost:8080")
+        assert "own host" not in home.grow()
+        wait_for("all hosts vote", lambda: home.states()["app"] == "up" and len(voters(alpha, "app")) == 3)
+
+        home.targets["bravo"].stop()
+        wait_for("DOWN", lambda: home.told("DOWN"))
+        assert "connection refused (on bravo)" in home.smtp.mails[-1].text, home.smtp.mails[-1].text
+        for words in ("check", "probe", "app"), ("check", "edit", "app", "--timeout=2s", "--dry-run"):
+            done = home.charlie.quctl(*words, check=False)
+            assert done.returncode != 0 and "The probe failed on 1 of 3 nodes" in flat(done.stdout), done
+        assert home.charlie.quctl("check", "wait", "app", "--timeout=2s", check=False).returncode != 0
+        assert "one host that fails is an outage" in flat(home.charlie.quctl("why", "app", check=False).stdout)
+
+
 if __name__ == "__main__":
     harness.main(globals(), skip=netns.available())

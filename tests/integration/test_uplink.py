@@ -9,6 +9,7 @@ import subprocess
 import harness
 import netns
 from harness import Cluster, wait_until
+from test_http import get, served
 
 DEAD = "abstained: this node cannot reach the internet: *"
 PUBLIC = {
@@ -124,6 +125,17 @@ def test_restart():
         wait_until("the resolver is forgotten", lambda: "127.0.0.1" not in memory.read_text())
         bed.filter("drop")
         bed.expect(["tcp"], "failed*", "down")
+
+
+def test_only_a_job():
+    """No probe can show that the uplink is dead."""
+    with Bed() as bed, served(bed.up().node, public=True) as root:
+        added = bed.node.quctl("--json=short", "check", "add", "beat", "job", "--every=6s", "--grace=4s", "--new-token")
+        assert get(f"{root}/beat/job/{json.loads(added.stdout)['token']}")[0] == 200
+        memory = bed.node.dir / "state" / "resolvers.json"
+        wait_until("the resolver is stored", lambda: memory.exists() and "127.0.0.1" in memory.read_text())
+        bed.filter("drop")
+        bed.expect(["job"], "abstained: this node cannot reach the internet, so the job may be unable to report", "up")
 
 
 if __name__ == "__main__":

@@ -7,8 +7,11 @@
 #include "scene.h"
 #include "scripts.h"
 
-#define PRIVATE_CHECK                                                                                       \
-        "\"type\":\"tcp\",\"target\":\"" PRIVATE_NETWORK "0:80\",\"interval\":\"4s\",\"timeout\":\"1s\""
+#define TIMES "\"interval\":\"4s\",\"timeout\":\"1s\""
+#define PRIVATE_CHECK "\"type\":\"tcp\",\"target\":\"" PRIVATE_NETWORK "0:80\"," TIMES
+#define SECRET_CHECK                                                                                        \
+        "\"type\":\"redis\",\"target\":\"" PRIVATE_NETWORK                                                  \
+        "0:80\",\"insecure\":true,\"password\":\"tulip\"," TIMES
 #define ABSENCE_USEC (15 * USEC_PER_SEC) /* an election, twice dead_after, and a commit */
 
 typedef struct Home {
@@ -163,31 +166,103 @@ static void play_never_reached(Sim *sim) {
         end(sim);
 }
 
-static bool are_all_up(Sim *sim) {
-        const Value *value = sim->oracle->newest;
+/* The good voter may be the master, and may stay away for long. */
+static void play_contradicted(Sim *sim) {
+        const Home home = begin(sim, 2, /* first_is_dead= */ false);
 
-        for (size_t i = 0; i < value_n_voters(value); i++) {
-                const SimNode *node = sim_find(sim, value_voter(value, i));
+        let_reach(sim, home.second, false);
+        pass(sim);
+        faults_restart(sim, home.first, USEC_PER_DAY);
+        pass(sim);
+        return_node(sim, home.first);
+        pass(sim);
+        expect(sim, 0, 0, "the voter that passes was away");
 
-                if (!node || !node->up)
-                        return false;
-        }
-        return true;
+        targets_all(sim, TARGET_REFUSES);
+        pass(sim);
+        expect(sim, 1, 0, "both voters fail");
+        let_reach(sim, home.second, true);
+        targets_all(sim, TARGET_UP);
+        pass(sim);
+        expect(sim, 1, 1, "both voters pass again");
+        end(sim);
+}
+
+static void play_moved_name(Sim *sim) {
+        scene_begin(sim, "\"type\":\"tcp\",\"target\":\"" MOVING_NAME "\"," TIMES);
+        pass(sim);
+        sim->targets[0].is_private = true;
+        (void) choose_home(sim, 1);
+        pass(sim);
+        expect(sim, 0, 0, "the name has moved to a private address");
+
+        targets_all(sim, TARGET_REFUSES);
+        pass(sim);
+        expect(sim, 1, 0, "the target fails at its new address");
+        targets_all(sim, TARGET_UP);
+        pass(sim);
+        expect(sim, 1, 1, "the target works again");
+        sim->targets[0].is_private = false;
+        end(sim);
+}
+
+static void enable_on(Sim *sim, SimNode *node) {
+        Change *change = operators_change(sim, CHANGE_EDIT, "check");
+
+        change->target = g_strdup(SCENE_CHECK);
+        change->body = g_strdup("{\"disabled\":false}");
+        if (!scene_ask(sim, node, change, SCENE_DECIDE_USEC))
+                sim_fail(sim, "the check of the scene is not enabled");
+}
+
+/* Each node outside has another machine at the target's address. */
+static void play_secret(Sim *sim) {
+        const unsigned n_at_home = 1 + sim_chance(sim, 50);
+        const bool home_takes_it = sim_chance(sim, 60);
+        Home home;
+
+        scene_begin(sim, SECRET_CHECK ",\"disabled\":true");
+        home = choose_home(sim, n_at_home);
+        enable_on(sim, home_takes_it ? home.first : scene_member(sim));
+        pass(sim);
+        pass(sim);
+        if (!scene_is_up(sim) || reach_n_earned(sim->oracle->newest, SCENE_CHECK) != n_at_home)
+                sim_fail(sim, "the nodes at home have not had their turn");
+        if (!home_takes_it)
+                sim->targets[0].n_leaks = 0;
+
+        faults_restart(sim, home.first, USEC_PER_DAY);
+        pass(sim);
+        return_node(sim, home.first);
+        targets_all(sim, TARGET_REFUSES);
+        pass(sim);
+        expect(sim, 1, 0, "the target fails at home");
+        targets_all(sim, TARGET_UP);
+        pass(sim);
+        if (sim->targets[0].n_leaks > 0)
+                sim_fail(sim, "a stranger has got the password %u times", sim->targets[0].n_leaks);
+        end(sim);
 }
 
 /* So a quorum remains without the two. */
 static bool are_five_up(Sim *sim) {
-        return value_n_voters(sim->oracle->newest) >= 5 && are_all_up(sim);
+        return value_n_voters(sim->oracle->newest) >= 5 && scene_has_all_up(sim);
 }
 
 const Script home_scripts[] = {
         { "one-at-home", "One node reaches a private target, and dies; then the target fails", 25,
-                        SCRIPT_THREE_VOTERS, play_one_at_home, are_all_up },
+                        SCRIPT_THREE_VOTERS, play_one_at_home, scene_has_all_up },
         { "one-of-two-at-home", "Two nodes reach a private target; one dies, and the other one fails", 40,
-                        SCRIPT_THREE_VOTERS, play_one_of_two_dies, are_all_up },
+                        SCRIPT_THREE_VOTERS, play_one_of_two_dies, scene_has_all_up },
         { "dead-line", "Both nodes that reach a private target are cut off, one after the other", 60,
                         SCRIPT_THREE_VOTERS, play_dead_line, are_five_up },
         { "never-reached", "A private check begins while the node at home is dead", 25, SCRIPT_THREE_VOTERS,
-                        play_never_reached, are_all_up },
+                        play_never_reached, scene_has_all_up },
+        { "contradicted-voter", "One of two voters has lost its way, and the other one restarts", 25,
+                        SCRIPT_THREE_VOTERS, play_contradicted, scene_has_all_up },
+        { "moved-name", "A public name moves to an address that one node reaches", 25, SCRIPT_THREE_VOTERS,
+                        play_moved_name, scene_has_all_up },
+        { "secret-at-home", "A private check has a password, and strangers have its address", 25,
+                        SCRIPT_THREE_VOTERS, play_secret, scene_has_all_up },
         {},
 };

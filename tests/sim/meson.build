@@ -12,6 +12,7 @@ quptime_sim = executable(
                 'history-file.c',
                 'history-replay.c',
                 'homes.c',
+                'own-hosts.c',
                 'hurt.c',
                 'jobs.c',
                 'liars.c',

@@ -367,9 +367,9 @@ MUTANTS = {
     "a check that is down needs no verdict": (
         "verdict/unprobed.c", "!votes->awaits_beat", "!votes->awaits_beat && check_votes_state(votes) != CHECK_DOWN"),
     "every alert knows the cause": (
-        "alerts/causes.c", "n_known == 0 || voters.n - n_known >= majority_of(voters.n)", "false"),
+        "alerts/causes.c", "n_known == 0 || voters.n - n_known >= n_needed", "false"),
     "no alert knows the cause": (
-        "alerts/causes.c", "n_known == 0 || voters.n - n_known >= majority_of(voters.n)", "true"),
+        "alerts/causes.c", "n_known == 0 || voters.n - n_known >= n_needed", "true"),
     "CANNOT PROBE has no end": (
         "alerts/incidents.c", "holds_is_confirmed(holds, check, 0)", "false"),
     "a held RECOVERED is not confirmed": (
@@ -940,7 +940,7 @@ MUTANTS = {
     "a drop counts in a window": (
         "verdict/own-probes.c", "return is_in_window(value, check, realtime_usec);", "return false;"),
     "one voter sets the mark": (
-        "verdict/steadiness.c", "if (n_unstable >= majority)", "if (n_unstable > 0)"),
+        "verdict/steadiness.c", "if (n_unstable >= to_fail)", "if (n_unstable > 0)"),
     "the mark ends with the drops": (
         "alerts/instability.c", "case STEADINESS_CALM: return", "case STEADINESS_CALM: (void)"),
     "half of the good probes end the mark": (
@@ -1094,7 +1094,7 @@ MUTANTS = {
     "a configuration has a new field before the rise": (
         "core/edit.c", "if (too_new)", "if (false)"),
     "all nodes vote on a private target": (
-        "cluster/voters.c", "if (reach) return voters_without_absent(", "if (false) return voters_without_absent("),
+        "cluster/voters.c", "if (!reach) return named_voters(", "if (true) return named_voters("),
     "a failed probe earns a vote": (
         "cluster/reach.c", "(probe->result == OBSERVATION_OK || place_of_probe", "(true || place_of_probe"),
     "a public address earns no vote": (
@@ -1118,14 +1118,13 @@ MUTANTS = {
     "a majority is enough for a target that no node has reached": (
         "verdict/ballot.c", "tally->down_needs_all ? MAX(tally->n, 1) : majority_of(tally->n)", "majority_of(tally->n)"),
     "a majority is enough after the first pass": (
-        "verdict/earned.c", "if (votes->earned.nodes != 0) return votes->earned.is_private;",
-        "if (votes->earned.nodes != 0) return false;"),
+        "verdict/earned.c", "if (votes->earned.privately != 0) return true;", ""),
     "a majority is enough for a new server": (
         "verdict/earned.c", "|| votes->has_new_server", ""),
     "a public name that vanishes needs every node": (
         "verdict/earned.c", "state == CHECK_UNKNOWN || votes->has_new_server", "true"),
     "a check that is down still needs every node": (
-        "verdict/earned.c", "state == CHECK_DOWN ||", ""),
+        "verdict/earned.c", "PLACE_PUBLIC || state == CHECK_DOWN", "PLACE_PUBLIC"),
     "earned votes outlast the server": (
         "cluster/plan-check.c", "delta_delete(plan->delta, RECORD_REACH, id);", "(void) 0;"),
     "a node without a vote never tries": (
@@ -1135,23 +1134,87 @@ MUTANTS = {
     "tries become ever rarer": (
         "schedule/schedule.c", "MIN(MAX(2 * entry->try_pause, gap), entry->try_pause_max)", "MAX(2 * entry->try_pause, gap)"),
     "tries become rare while a check has no voter": (
-        "schedule/schedule.c", "voters.n > 0 ? TRY_PAUSE_MAX_USEC : TRY_PAUSE_UNOBSERVED_USEC", "TRY_PAUSE_MAX_USEC"),
+        "schedule/schedule.c", "voters.n > 0 && !check_is_of_each_host", "!check_is_of_each_host"),
     "the last address says whether a name is private": (
         "cluster/reach.c", "probe->name_scope != NAME_SCOPE_UNKNOWN ?", "false ?"),
     "the scope of a name is never sent": (
         "cluster/reach.c", "if (probe->name_scope == scope_of_address(probe))", "if (true)"),
     "earned votes outlast the resolver": (
-        "cluster/reach.c", "&& has_same_way(before, after)", ""),
+        "cluster/reach.c", "has_same_way(before, after) &&", ""),
     "a check that no longer names its nodes is taken for public": (
-        "cluster/reach.c", "!is_exempt(before) &&", ""),
+        "cluster/reach.c", "is_exempt(before) ||", ""),
     "a round from before the rise counts for a private target": (
         "verdict/earned.c", "if (needs_all) /*", "if (false) /*"),
+    "healthy hosts outvote a failed one": (
+        "cluster/reach.c", "if (own != PLACE_EXEMPT && value_level", "if (false && value_level"),
+    "nodes on one host stand for each host": (
+        "cluster/reach.c", "&& has_several_hosts(value)", ""),
+    "a disk must pass before it counts": (
+        "cluster/reach.c", "if (place == PLACE_EVERY_HOST) return probe->result != OBSERVATION_ABSTAINED;", ""),
+    "a service of one host counts on all": (
+        "cluster/reach.c", "target == OWN_TARGET_PLUGIN || check->invert ?", "true ?"),
+    "a new limit forgets the hosts": (
+        "cluster/reach.c", "if (own == PLACE_EVERY_HOST)", "if (false)"),
+    "probes leaves a host out": (
+        "cluster/voters.c", "|| check_is_of_each_host(value, check)", ""),
+    "the death of a host repairs it": (
+        "cluster/each-host.c", "| nodes_to_mask(value, reach->failed)", ""),
+    "a silent host has passed again": (
+        "verdict/ballot.c", "tally->lacks_pass = true;", "(void) 0;"),
+    "failed hosts are committed after DOWN": (
+        "verdict/coordinator.c", "verdict_follow_transitions(coordinator->verdict, delta, now->now_usec);", ""),
+    "a host stays failed after it has passed": (
+        "verdict/next-reach.c", "(old.failed & ~passing)", "old.failed"),
+    "a host in maintenance counts": (
+        "cluster/each-host.c", "| nodes_to_mask(value, probers->in_maintenance)", ""),
+    "a window on all hosts covers no check": (
+        "cluster/hosts.c", "if (check_is_of_each_host(value, check))", "if (false)"),
+    "failures of two hosts confirm each other": (
+        "verdict/rounds.c", "&& !each_host_confirms_failure(votes)", "&& !each_host_confirms_failure(votes) && false"),
+    "the first failed host ends a round": (
+        "verdict/ballot.c", "return silent > 0;", "return silent > 0 && tally->not_ok == 0;"),
+    "healthy hosts doubt the outage of another": (
+        "verdict/ballot.c", "if (ballot->each_host && state == CHECK_DOWN)", "if (false)"),
+    "one old certificate is outvoted": (
+        "verdict/certificates.c", "if (ballot->each_host)", "if (false)"),
+    "every node sends the secret": (
+        "core/probing.c", "secret_fence_of(core->value, check->object, core->node_id)", "NULL"),
+    "the oldest node tries before the taker": (
+        "cluster/plan-check.c", "if (after && gives_first_turn(plan, after))", "if (false)"),
+    "one failure ends the taker's turn": (
+        "verdict/earned.c", "return probe->round != 0 ||", "return true ||"),
+    "no node gets the next turn": (
+        "verdict/next-reach.c", "return turns | bit_of(slot);", "return trying;"),
+    "a turn waits for the next interval": (
+        "core/probing.c", "take_turns(core, before, now.boottime);", ""),
+    "a dead node keeps its turn": (
+        "verdict/next-reach.c", "&& !value_is_down(verdict->value, value_voter(verdict->value, i))", ""),
+    "a public vote is trusted at a private address": (
+        "cluster/secret-tries.c", "& ~nodes_to_mask(value, reach->by_public)", ""),
+    "a public vote outlasts the move of the name": (
+        "verdict/earned.c", "if (votes->place_of_target == PLACE_BY_ADDRESS)", "if (false)"),
+    "a committed public vote never ends": (
+        "verdict/next-reach.c", "& ~(by_public & votes->strayed)", ""),
+    "nodes that have lost the name keep their votes": (
+        "verdict/earned.c", "earned->nodes = earned->privately;", "(void) 0;"),
+    "the name of a status page may move": (
+        "verdict/earned.c", "|| is_on_a_page(verdict->value, votes->check)", ""),
+    "one strayed node makes DOWN need all": (
+        "verdict/earned.c", "voters_of_mask(votes->earned.nodes).n < majority_of(votes->ballot.n)", "true"),
+    "a contradicted voter decides alone": (
+        "cluster/voters.c", "!= 0 ? reached : present", "!= 0 ? present : present"),
+    "a voter stays contradicted after its pass": (
+        "verdict/next-reach.c", "(old.contradicted & ~passing)", "old.contradicted"),
+    "an overdue beat tests no uplink": (
+        "core/uplink.c", "return need == UPLINK_NEEDED_NOW ||", "return"),
+    "no test finds that the uplink is back": (
+        "core/uplink.c", "if (!is_dead && was_witness)", "if (false)"),
     "no try after a recovery": (
         "core/probing.c", "if (has_recovered && check", "if (false && check"),
     "the timeout of an outsider words the DOWN": (
         "verdict/ballot.c", "|| reason_says_more(answer->reason, best->reason)", ""),
     "one of two dead voters leaves a check unmonitored": (
-        "alerts/unmonitored.c", "&& (eligible.mask & ~away) == 0", ""),
+        "alerts/unmonitored.c", "&& (eligible.mask & ~away & ~nodes_to_mask(value, reach->contradicted)) == 0", ""),
     "one part of a combined tag is enough": (
         "model/tags.c", "if (!has_part(tags, part, length)) return false;",
         "if (has_part(tags, part, length)) return true;",

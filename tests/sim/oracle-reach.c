@@ -1,17 +1,40 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Who has earned a vote on a private target. A node earns it only by a probe that has passed there, and
- * loses it only with the check's target. Until a node has earned one, DOWN needs a failure on every node. */
+ * loses it only with the check's target. Until a node has earned one, DOWN needs a failure on every node.
+ * The scene of a name that moves judges its votes by itself. */
 
 #include "model/level.h"
 #include "oracle.h"
 
+static bool is_private(const Check *check) {
+        return g_str_has_prefix(check->target ?: "", PRIVATE_NETWORK) ||
+               g_strcmp0(check->target, OWN_HOST) == 0;
+}
+
+static bool has_moving_name(const Check *check) {
+        return g_strcmp0(check->target, MOVING_NAME) == 0;
+}
+
 static bool must_be_earned(const Value *value, const Check *check) {
-        return g_str_has_prefix(check->target ?: "", PRIVATE_NETWORK) && !(check->nodes && *check->nodes);
+        return is_private(check) && !(check->nodes && *check->nodes);
 }
 
 const Reachers *reach_of(const Value *value, const Check *check) {
-        return must_be_earned(value, check) ? value_object(value, RECORD_REACH, check->id) : NULL;
+        const Reachers *reach = value_object(value, RECORD_REACH, check->id);
+
+        return reach && reach->nodes && (must_be_earned(value, check) || has_moving_name(check)) ? reach
+                                                                                                 : NULL;
+}
+
+bool reach_is_of_each_host(const Value *value, const Check *check) {
+        return check && g_strcmp0(check->target, OWN_HOST) == 0 && reach_of(value, check);
+}
+
+size_t reach_n_earned(const Value *value, const char *check_id) {
+        const Reachers *reach = value_object(value, RECORD_REACH, check_id);
+
+        return reach && reach->nodes ? g_strv_length(reach->nodes) : 0;
 }
 
 bool reach_is_open(const Value *value, const Check *check) {
@@ -36,11 +59,13 @@ void reach_probed(Sim *sim, const SimNode *node, const Check *check, Observation
 static void all_have_passed(Sim *sim, const Value *value, const Reachers *reach) {
         const Check *check = value_object(value, RECORD_CHECK, reach->check_id);
 
-        if (!check || check->disabled || !g_str_has_prefix(check->target, PRIVATE_NETWORK)) {
+        if (check && has_moving_name(check))
+                return;
+        if (!check || check->disabled || !is_private(check)) {
                 sim_fail(sim, "%s has earned votes, and probes no private target", reach->check_id);
                 return;
         }
-        for (char *const *node_id = reach->nodes; *node_id; node_id++) {
+        for (char *const *node_id = reach->nodes; node_id && *node_id; node_id++) {
                 g_autofree char *key = key_of(*node_id, check);
 
                 if (!finding(FOUND_EARNED_VOTE, g_hash_table_contains(sim->oracle->passed, key)))
@@ -56,7 +81,7 @@ static void none_has_lost(Sim *sim, const Value *before, const Value *after, con
         if (!check || check->revision != ((const Check *) value_object(before, RECORD_CHECK, check->id))
                                                          ->revision)
                 return;
-        for (char *const *node_id = old->nodes; *node_id; node_id++)
+        for (char *const *node_id = old->nodes; node_id && *node_id && !has_moving_name(check); node_id++)
                 if (value_peer(after, *node_id) && !(new && strv_has(new->nodes, *node_id)))
                         sim_fail(sim, "%s loses its vote on %s", *node_id, old->check_id);
 }

@@ -111,7 +111,7 @@ static bool knows_cause(Sim *sim, const Moment *at, const Check *check, const Al
                 n_known += oracle_votes_on(value, check, i) &&
                            (is_planned || outages_is_known(sim, node_id, alert->id));
         }
-        return n_known > 0 && (n - n_known) * 2 <= n;
+        return n_known > 0 && n - n_known < oracle_n_for_up(value, check);
 }
 
 static bool is_told(Sim *sim, const SimSilence *silence, const Alert *alert) {
@@ -164,9 +164,10 @@ static void watch_check(Sim *sim, const SimNode *master, const Check *check, use
         usec_t wait = MAX(sim->rules.cannot_probe, 2 * check_interval(check));
         bool is_steady = passed > 0 && !sim->faults && !check->disabled &&
                          silence->revision == check->revision;
-        bool is_impossible = chances.ok * 2 <= chances.n &&
+        bool is_impossible = chances.ok < oracle_n_for_up(sim->oracle->newest, check) &&
                              chances.failed < oracle_n_for_down(sim->oracle->newest, check);
-        bool is_certain = chances.agree * 2 > chances.n && sim->net.loss_percent == 0;
+        bool is_certain = chances.agree >= oracle_n_for_up(sim->oracle->newest, check) &&
+                          sim->net.loss_percent == 0;
 
         silence->revision = check->revision;
         silence->without = is_steady && is_impossible ? silence->without + passed : 0;

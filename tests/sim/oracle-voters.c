@@ -19,13 +19,39 @@ static bool are_all_absent(const Value *value, const Reachers *reach) {
         return true;
 }
 
+static bool counts_as_host(const Value *value, const Reachers *reach, const char *node_id) {
+        const Probers *probers = value_object(value, RECORD_PROBERS, "");
+
+        if (strv_has(reach->failed, node_id))
+                return true;
+        return strv_has(reach->nodes, node_id) && !is_absent(value, node_id) &&
+               !(probers && strv_has(probers->in_maintenance, node_id));
+}
+
+static bool has_counting_host(const Value *value, const Reachers *reach) {
+        for (size_t i = 0; i < value_n_voters(value); i++)
+                if (counts_as_host(value, reach, value_voter(value, i)))
+                        return true;
+        return false;
+}
+
+static bool has_doubtful_voter(const Value *value, const Reachers *reach) {
+        for (char *const *node_id = reach->contradicted; node_id && *node_id; node_id++)
+                if (value_voter_rank(value, *node_id) >= 0 && !is_absent(value, *node_id))
+                        return true;
+        return false;
+}
+
 static bool is_eligible(const Value *value, const Check *check, size_t voter) {
         const Peer *peer = value_peer(value, value_voter(value, voter));
         const Reachers *reach = reach_of(value, check);
 
+        if (reach_is_of_each_host(value, check) && has_counting_host(value, reach))
+                return counts_as_host(value, reach, peer->node_id);
         if (reach)
                 return strv_has(reach->nodes, peer->node_id) &&
-                       (!is_absent(value, peer->node_id) || are_all_absent(value, reach));
+                       (!is_absent(value, peer->node_id) || are_all_absent(value, reach) ||
+                                       has_doubtful_voter(value, reach));
         return !check->nodes || !*check->nodes || strv_has(check->nodes, peer->node_id) ||
                strv_has(check->nodes, peer->name);
 }
@@ -52,7 +78,7 @@ bool oracle_votes_on(const Value *value, const Check *check, size_t voter) {
                 return false;
         probes = check->probes && *check->probes ? check->probes : value_meta(value)->probes;
         if (!probes || !g_ascii_isdigit(*probes) || check->type == CHECK_NODE || check->type == CHECK_BEAT ||
-                        reach_is_open(value, check))
+                        reach_is_open(value, check) || reach_is_of_each_host(value, check))
                 return true;
         for (size_t i = 0; i < value_n_voters(value); i++)
                 n_before += is_eligible(value, check, i) &&
@@ -68,11 +94,19 @@ size_t oracle_n_voters(const Value *value, const Check *check) {
         return n;
 }
 
+size_t oracle_n_for_up(const Value *value, const Check *check) {
+        const size_t n = oracle_n_voters(value, check);
+
+        return reach_is_of_each_host(value, check) ? n : n / 2 + 1;
+}
+
 size_t oracle_n_for_down(const Value *value, const Check *check) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, check->id);
         const bool is_down = status && status->state == CHECK_DOWN;
         const size_t n = oracle_n_voters(value, check);
 
+        if (reach_is_of_each_host(value, check))
+                return 1;
         return reach_is_open(value, check) && !is_down ? n : n / 2 + 1;
 }
 

@@ -170,11 +170,14 @@ bool oracle_votes_on(const Value *value, const Check *check, size_t voter);
 size_t oracle_n_voters(const Value *value, const Check *check);
 void voters_committed(Sim *sim, SimNode *node, const Value *before, const Value *after);
 usec_t voters_changed_at(const Sim *sim, const SimNode *node, const char *check_id); /* in true time */
+size_t oracle_n_for_up(const Value *value, const Check *check);   /* the passes that keep it up */
 size_t oracle_n_for_down(const Value *value, const Check *check); /* the failures that DOWN needs */
 
 /* oracle-reach.c */
 const Reachers *reach_of(const Value *value, const Check *check); /* NULL: all nodes are eligible */
 bool reach_is_open(const Value *value, const Check *check);       /* private, and no vote is earned yet */
+bool reach_is_of_each_host(const Value *value, const Check *check);
+size_t reach_n_earned(const Value *value, const char *check_id);
 bool reach_only_tries(const Value *value, const Check *check, const SimNode *node);
 bool reach_is_possible(Sim *sim, const Value *value, const Check *check); /* for any of its voters */
 void reach_probed(Sim *sim, const SimNode *node, const Check *check, ObservationResult result);

@@ -100,6 +100,18 @@ bool scene_is_up(Sim *sim) {
         return status && status->state == CHECK_UP;
 }
 
+bool scene_has_all_up(Sim *sim) {
+        const Value *value = sim->oracle->newest;
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const SimNode *node = sim_find(sim, value_voter(value, i));
+
+                if (!node || !node->up)
+                        return false;
+        }
+        return true;
+}
+
 void scene_expect(Sim *sim, NoticeEvent event, unsigned n, const char *when) {
         if (sim->scene->n_events[event] != n)
                 sim_fail(sim, "%s: %u times %s instead of %u", when, sim->scene->n_events[event],

@@ -31,5 +31,6 @@ bool scene_ask(Sim *sim, SimNode *node, Change *change, usec_t within);
 void scene_change(Sim *sim, ChangeKind kind, const char *object_kind, const char *target, const char *body);
 SimNode *scene_member(Sim *sim); /* any that runs; NULL: none does */
 bool scene_is_up(Sim *sim);
+bool scene_has_all_up(Sim *sim); /* of the nodes */
 /* Fails the play unless the alert has got this event so many times. */
 void scene_expect(Sim *sim, NoticeEvent event, unsigned n, const char *when);

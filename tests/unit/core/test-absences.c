@@ -14,10 +14,16 @@
 #define DAILY "'every':'24h'"
 
 static const Reason *uplink_fault; /* the reason of the probes; NULL: they pass */
+static unsigned n_uplink_tests;
 
 static bool probe(Host *host, const CoreEffect *effect) {
         Observation *observation;
 
+        if (effect->kind == CORE_TEST_UPLINK) {
+                n_uplink_tests++;
+                core_uplink_tested(host->core, host_now(host), uplink_fault != NULL);
+                return true;
+        }
         if (effect->kind != CORE_PROBE)
                 return false;
         observation = observation_new();
@@ -130,6 +136,58 @@ static void test_frequent_job(void) {
                 g_assert_cmpuint(n_transitions(), ==, 1 + is_dead);
                 cluster_end();
         }
+}
+
+static void report_over_http(void) {
+        submit((Beat){ .at = cluster_now().realtime, .over_http = true });
+}
+
+/* It ends a minute after a beat. */
+static void begin_with_only_a_job(const char *times) {
+        begin(1, times);
+        core_set_takes_beats(cluster.hosts[0].core, host_now(&cluster.hosts[0]), true);
+        report_over_http();
+        cluster_play(MINUTE);
+        n_uplink_tests = 0;
+}
+
+/* The uplink is back long before the grace time ends. */
+static void test_only_jobs(void) {
+        for (unsigned is_dead = 0; is_dead < 2; is_dead++) {
+                begin_with_only_a_job(DAILY);
+                cluster_play(24 * HOUR - 2 * MINUTE);
+                g_assert_cmpuint(n_uplink_tests, ==, 0);
+                lose_uplink(3 * MINUTE);
+                assert_mails(23 * HOUR, "CANNOT PROBE job");
+                assert_mail_says(0, "could not receive reports");
+                if (!is_dead)
+                        report_over_http();
+                cluster_play(4 * HOUR);
+                g_assert_cmpint(cluster_state("job"), ==, is_dead ? CHECK_DOWN : CHECK_UP);
+                g_assert_cmpuint(n_transitions(), ==, 1 + is_dead);
+                cluster_end();
+        }
+}
+
+static void test_only_jobs_with_uplink(void) {
+        begin_with_only_a_job(OFTEN);
+        assert_mails(15 * MINUTE, "DOWN job");
+        n_uplink_tests = 0;
+        cluster_play(HOUR);
+        g_assert_cmpuint(n_uplink_tests, ==, 0);
+        cluster_end();
+}
+
+/* A resolver that stays broken looks like a dead uplink. */
+static void test_only_jobs_without_resolver(void) {
+        begin_with_only_a_job(OFTEN);
+        uplink_fault = &(Reason){};
+        assert_mails(30 * MINUTE, "CANNOT PROBE job");
+        g_assert_cmpuint(n_uplink_tests, <=, 2 * 21 + 1);
+        uplink_fault = NULL;
+        cluster_play(17 * MINUTE);
+        g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN);
+        cluster_end();
 }
 
 static void test_hourly_job(void) {
@@ -325,5 +383,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/absences/beat-without-quorum", test_beat_without_quorum);
         g_test_add_func("/absences/reboot-in-window", test_reboot_in_window);
         g_test_add_func("/absences/alerts-without-uplink", test_alerts_without_uplink);
+        g_test_add_func("/absences/only-jobs", test_only_jobs);
+        g_test_add_func("/absences/only-jobs-with-uplink", test_only_jobs_with_uplink);
+        g_test_add_func("/absences/only-jobs-without-resolver", test_only_jobs_without_resolver);
         return g_test_run();
 }

@@ -5,159 +5,15 @@
 #include <string.h>
 
 #include "base/list.h"
-#include "cluster.h"
-#include "cluster/voter-words.h"
-#include "cluster/voters.h"
-#include "model/reason.h"
+#include "sights.h"
 
-#define LAN "192.168.1.50"
-#define INTERNET "198.51.100.7"
 #define NAS "'type':'tcp','target':'" LAN ":445'"
-#define HOUR USEC_PER_HOUR
-
-/* What a host gets for each target. All zero: it passes at an address of the LAN. */
-typedef struct Sight {
-        ObservationResult result;
-        const char *address;
-        ReasonKind kind;
-        usec_t takes;
-        NameScope name_scope;
-} Sight;
-static Sight sights[G_N_ELEMENTS(cluster.hosts)];
-static unsigned n_probes[G_N_ELEMENTS(cluster.hosts)];
-
-static const Sight at_home = {};
-static const Sight outside = { OBSERVATION_FAILED, LAN, REASON_TIMEOUT };
-static const Sight refused = { OBSERVATION_FAILED, LAN, REASON_CONNECTION_REFUSED };
-static const Sight no_such_name = { OBSERVATION_FAILED, "", REASON_NO_SUCH_HOST };
-static const Sight blocked = { OBSERVATION_FAILED, INTERNET, REASON_TIMEOUT };
-
-typedef struct SlowProbe {
-        Host *host;
-        uint64_t number;
-        usec_t ends;
-} SlowProbe;
-static GArray *slow_probes;
-
-static void answer(Host *host, uint64_t number) {
-        const Sight *sight = &sights[host - cluster.hosts];
-        Observation *observation = observation_new();
-
-        observation->result = sight->result;
-        observation->address = g_strdup(sight->address ?: LAN);
-        observation->name_scope = sight->name_scope;
-        if (sight->result != OBSERVATION_OK)
-                observation_set_reason(observation,
-                                &(Reason){ .kind = sight->kind,
-                                                .text = (char *) reason_kind_to_string(sight->kind) });
-        core_probed(host->core, host_now(host), number, observation);
-}
-
-static bool probe(Host *host, const CoreEffect *effect) {
-        const Sight *sight = &sights[host - cluster.hosts];
-
-        if (effect->kind != CORE_PROBE)
-                return false;
-        n_probes[host - cluster.hosts]++;
-        if (sight->takes > 0)
-                g_array_append_val(slow_probes,
-                                ((SlowProbe){ host, effect->number, cluster.now + sight->takes }));
-        else
-                answer(host, effect->number);
-        return true;
-}
-
-/* For hosts whose probes take time. Returns whether the check was down meanwhile. */
-static bool play_slowly(usec_t lasts) {
-        bool was_down = false;
-
-        for (const usec_t end = cluster.now + lasts; cluster.now < end;) {
-                cluster_play(SEC / 4);
-                while (slow_probes->len > 0 &&
-                                g_array_index(slow_probes, SlowProbe, 0).ends <= cluster.now) {
-                        const SlowProbe slow = g_array_index(slow_probes, SlowProbe, 0);
-
-                        g_array_remove_index(slow_probes, 0);
-                        answer(slow.host, slow.number);
-                }
-                was_down = was_down || cluster_state("nas") == CHECK_DOWN;
-        }
-        return was_down;
-}
-
-static void add_check(const char *name, const char *fields) {
-        g_autofree char *body = g_strdup_printf("{'name':'%s',%s}", name, fields);
-
-        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
-}
-
-static void edit(const char *fields) {
-        assert_done(cluster_change(CHANGE_EDIT, "check", "nas", fields));
-}
-
-static void prepare(unsigned n_at_home) {
-        for (size_t i = 0; i < G_N_ELEMENTS(sights); i++)
-                sights[i] = i < n_at_home ? at_home : outside;
-        g_array_set_size(slow_probes, 0);
-        cluster_options.intercept = probe;
-}
-
-/* The first nodes are at home. */
-static void begin(unsigned n, unsigned n_at_home) {
-        prepare(n_at_home);
-        cluster_begin(n);
-}
 
 static void begin_with_nas(unsigned n, unsigned n_at_home) {
         begin(n, n_at_home);
         add_check("nas", NAS);
         assert_mails(MINUTE, "UP nas");
 }
-
-static void join(unsigned i) {
-        cluster_add(i, (char[]){ (char) ('a' + i), '\0' });
-}
-
-static void restart_all(unsigned n) {
-        for (unsigned i = 0; i < n; i++)
-                host_stop(i);
-        for (unsigned i = 0; i < n; i++)
-                host_start(i);
-}
-
-static const Check *find_check(const char *name) {
-        g_autoptr(GPtrArray) checks = value_in_order(cluster_value(), RECORD_CHECK);
-
-        FOREACH (const Check, check, checks)
-                if (g_strcmp0(check->name, name) == 0)
-                        return check;
-        g_assert_not_reached();
-}
-
-/* "ab" for the nodes a and b */
-static char *list_voters(const char *name) {
-        GString *names = g_string_new(NULL);
-
-        for (const Host *host = cluster.hosts; host < cluster.hosts + G_N_ELEMENTS(cluster.hosts); host++)
-                if (host->id && votes_on_check(cluster_value(), find_check(name), host->id))
-                        g_string_append(names, value_node_name(cluster_value(), host->id));
-        return g_string_free(names, /* free_segment= */ FALSE);
-}
-
-#define assert_voters(expected)                                                                             \
-        do {                                                                                                \
-                g_autofree char *voters = list_voters("nas");                                               \
-                g_assert_cmpstr(voters, ==, expected);                                                      \
-        } while (false)
-
-#define assert_note(expected)                                                                               \
-        do {                                                                                                \
-                g_autofree char *note = voters_note(cluster_value(), find_check("nas"), (Earned){});        \
-                g_assert_cmpstr(note, ==, expected);                                                        \
-        } while (false)
-
-#define assert_mail_lacks(words)                                                                            \
-        g_assert_null(strstr(((const Message *) cluster.mails->pdata[0])->body, words))
 
 /* ---- no false DOWN ---- */
 
@@ -504,6 +360,127 @@ static void test_both_behind_a_dead_line(void) {
         }
 }
 
+/* ---- a name that moves ---- */
+
+#define WIKI "'type':'tcp','target':'wiki.example.org:443'"
+
+static void begin_with_public_name(unsigned n) {
+        begin(n, 0);
+        for (unsigned i = 0; i < n; i++)
+                sights[i] = on_the_internet;
+        add_check("nas", WIKI);
+        assert_mails(MINUTE, "UP nas");
+}
+
+/* Each node is at home once, so the master is, too. The other nodes may fail long before it passes. */
+static void test_name_moves(void) {
+        for (unsigned i = 0; i < 6; i++) {
+                const unsigned home = i % 3;
+
+                begin_with_public_name(3);
+                sights[0] = sights[1] = sights[2] = refused;
+                sights[home] = (Sight){ .takes = i < 3 ? 0 : 8 * SEC };
+                g_assert_false(play_slowly(3 * MINUTE));
+                assert_voters(((char[]){ (char) ('a' + home), '\0' }));
+
+                sights[home] = refused;
+                assert_mails(MINUTE, "DOWN nas");
+                cluster_end();
+        }
+}
+
+/* The resolvers of b and c keep the old address for a while. */
+static void test_name_moves_slowly(void) {
+        begin_with_public_name(3);
+        sights[0] = at_home;
+        assert_mails(2 * MINUTE, "");
+        assert_voters("abc");
+        restart_all(3);
+        sights[1] = sights[2] = refused;
+        g_assert_false(play_slowly(3 * MINUTE));
+        assert_voters("a");
+        cluster_end();
+}
+
+static void test_name_leaves_the_internet(void) {
+        begin_with_public_name(3);
+        sights[0] = at_home;
+        sights[1] = sights[2] = no_such_name;
+        cluster_play(3 * MINUTE);
+        assert_voters("a");
+        g_assert_cmpint(cluster_state("nas"), ==, CHECK_UP);
+        cluster_end();
+}
+
+static void test_name_moves_out_of_reach(void) {
+        begin_with_public_name(3);
+        sights[0] = sights[1] = sights[2] = outside;
+        assert_mails(2 * MINUTE, "DOWN nas");
+        cluster_end();
+}
+
+/* A filter gives a private address to a alone, so a dead node must not hide the outage. */
+static void test_one_resolver_strays(void) {
+        begin_with_public_name(5);
+        sights[0] = refused;
+        host_stop(4);
+        assert_mails(4 * MINUTE, "DOWN e");
+        sights[1] = sights[2] = sights[3] = blocked;
+        assert_mails(2 * MINUTE, "DOWN nas");
+        cluster_end();
+}
+
+/* Its visitors get the private address too. */
+static void test_name_of_a_page_moves(void) {
+        begin_with_public_name(3);
+        assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, "{'name':'shop','checks':['nas']}"));
+        sights[0] = at_home;
+        sights[1] = sights[2] = outside;
+        assert_mails(2 * MINUTE, "DOWN nas");
+        restart_all(3);
+        cluster_play(5 * MINUTE);
+        g_assert_cmpint(cluster_state("nas"), ==, CHECK_DOWN);
+        cluster_end();
+}
+
+/* ---- a voter that has lost its way ---- */
+
+/* The good voter is the master once, and then takes its knowledge with it. */
+static void test_contradicted_voter(void) {
+        for (unsigned good = 0; good < 2; good++) {
+                begin_with_nas(3, 2);
+                sights[1 - good] = outside;
+                assert_mails(2 * MINUTE, "");
+                host_stop(good);
+                g_assert_false(play_slowly(30 * SEC));
+                host_start(good);
+                g_assert_false(play_slowly(3 * MINUTE));
+
+                sights[good] = refused;
+                assert_mails(MINUTE, "DOWN nas");
+                cluster_end();
+        }
+}
+
+static void test_contradicted_voter_is_left_alone(void) {
+        begin_with_nas(3, 2);
+        sights[1] = outside;
+        cluster_play(2 * MINUTE);
+        host_stop(0);
+        assert_mails(4 * MINUTE, "DOWN a");
+        assert_mail_says(0, "not monitored without a: nas\n");
+        assert_note("The target is private, so only b votes. a is away. b has failed while another node "
+                    "passed, "
+                    "so the nodes that are away still count. c has not reached it.");
+
+        sights[1] = at_home;
+        cluster_play(MINUTE);
+        assert_voters("b");
+        sights[1] = refused;
+        assert_mails(MINUTE, "DOWN nas");
+        cluster_end();
+}
+
 /* ---- tries ---- */
 
 static void test_tries_become_rare(void) {
@@ -600,9 +577,6 @@ static void test_votes_are_earned_beside_a_dead_node(void) {
 }
 
 int main(int argc, char **argv) {
-        g_autoptr(GArray) probes = g_array_new(FALSE, FALSE, sizeof(SlowProbe));
-
-        slow_probes = probes;
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/private-targets/growth", test_growth);
         g_test_add_func("/private-targets/down-during-join", test_down_during_join);
@@ -635,5 +609,14 @@ int main(int argc, char **argv) {
         g_test_add_func("/private-targets/scope-reaches-the-master", test_scope_reaches_the_master);
         g_test_add_func("/private-targets/new-resolver", test_new_resolver);
         g_test_add_func("/private-targets/nodes-are-cleared", test_nodes_are_cleared);
+        g_test_add_func("/private-targets/name-moves", test_name_moves);
+        g_test_add_func("/private-targets/name-moves-slowly", test_name_moves_slowly);
+        g_test_add_func("/private-targets/name-leaves-the-internet", test_name_leaves_the_internet);
+        g_test_add_func("/private-targets/name-moves-out-of-reach", test_name_moves_out_of_reach);
+        g_test_add_func("/private-targets/one-resolver-strays", test_one_resolver_strays);
+        g_test_add_func("/private-targets/name-of-a-page-moves", test_name_of_a_page_moves);
+        g_test_add_func("/private-targets/contradicted-voter", test_contradicted_voter);
+        g_test_add_func("/private-targets/contradicted-voter-is-left-alone",
+                        test_contradicted_voter_is_left_alone);
         return g_test_run();
 }
