@@ -25,7 +25,7 @@
 struct HttpResponse {
         const Check *check;
         HttpHead head;
-        bool is_short;
+        HttpBody arrival;
         bool is_layered;      /* compressed more than once */
         HttpCharset *charset; /* only if something is expected of the body */
         size_t body_bytes;    /* before that conversion */
@@ -76,6 +76,7 @@ HttpResponse *http_response_free(HttpResponse *response) {
         if (!response)
                 return NULL;
         http_head_clear(&response->head);
+        http_body_done(&response->arrival);
         (void) http_charset_free(response->charset);
         (void) stream_search_free(response->match);
         (void) stream_search_free(response->shown_match);
@@ -135,13 +136,8 @@ bool http_response_lacks_memory(const HttpResponse *response) {
         return response->lacks_memory;
 }
 
-bool http_response_is_chunked(const HttpResponse *response) {
-        return http_head_value(&response->head, "transfer-encoding") ||
-               (response->head.has_frames && !http_head_value(&response->head, "content-length"));
-}
-
-bool http_response_is_short(const HttpResponse *response) {
-        return response->is_short;
+const HttpBody *http_response_arrival(const HttpResponse *response) {
+        return &response->arrival;
 }
 
 static bool is_followed(const HttpResponse *response) {
@@ -217,9 +213,7 @@ static bool may_be_markup(const HttpResponse *response) {
 static void prepare_body(HttpResponse *response) {
         const HttpHead *head = &response->head;
 
-        response->is_short = http_response_is_chunked(response) ||
-                             g_ascii_string_to_unsigned(http_head_value(head, "content-length") ?: "", 10, 1,
-                                             BODY_ANNOUNCED_MAX_BYTES, NULL, NULL);
+        http_body_begin(&response->arrival, head, /* expects_text= */ response->match || response->body);
         /* Between two layers, libcurl would decompress without a limit. */
         response->is_layered =
                         count_codings(head, "content-encoding") + count_codings(head, "transfer-encoding") >
@@ -253,7 +247,7 @@ bool http_response_header(HttpResponse *response, const char *line, size_t n) {
         if (response->is_layered)
                 return false;
         return reads_error_page(response) ||
-               (is_expected(response) && (response->charset || response->is_short));
+               (is_expected(response) && (response->charset || http_body_is_awaited(&response->arrival)));
 }
 
 /* ---- searches ---- */
@@ -416,8 +410,7 @@ bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
         window = MIN(n, BODY_MATCH_WINDOW_BYTES - response->body_bytes);
         response->body_bytes += window;
         response->is_cut = window < n;
-        if (response->body_bytes > BODY_ANNOUNCED_MAX_BYTES && http_response_is_chunked(response))
-                response->is_short = false;
+        http_body_feed(&response->arrival, piece, window);
         if (response->charset && !http_response_is_settled(response)) {
                 read_text(response, piece, window, /* is_last= */ false);
                 if (is_time_to_search(response) && may_match_early(response) &&
@@ -425,7 +418,7 @@ bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
                         search_early(response);
         }
         return !response->is_cut && !response->lacks_memory &&
-               (response->is_short || !http_response_is_settled(response));
+               (http_body_is_awaited(&response->arrival) || !http_response_is_settled(response));
 }
 
 void http_response_note_second_location(HttpResponse *response) {

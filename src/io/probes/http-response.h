@@ -10,6 +10,7 @@
 
 #include "model/check.h"
 #include "net/http-head.h"
+#include "probes/http-body.h"
 
 typedef struct HttpResponse HttpResponse;
 
@@ -41,14 +42,10 @@ void http_response_note_second_location(HttpResponse *response);
 ResponseVerdict http_response_judge(HttpResponse *response, bool whole, char **ret_detail);
 unsigned http_response_status(const HttpResponse *response);
 const HttpHead *http_response_head(const HttpResponse *response);
+const HttpBody *http_response_arrival(const HttpResponse *response); /* how far its body has come */
 
 bool http_response_is_settled(const HttpResponse *response);   /* it is as expected, whatever follows */
 bool http_response_lacks_memory(const HttpResponse *response); /* other probes have taken it */
-/* Its body has no length, but a marked end: in chunks, or in the frames of HTTP/2. */
-bool http_response_is_chunked(const HttpResponse *response);
-/* Its body is read to the end. It has at most BODY_ANNOUNCED_MAX_BYTES, by its length or its chunks so
- * far. */
-bool http_response_is_short(const HttpResponse *response);
 /* Its body can be read safely, and no further request follows it. */
 bool http_response_is_quotable(const HttpResponse *response);
 bool http_response_ends_with_connection(const HttpResponse *response); /* RFC 9112 section 6.3 */

@@ -57,12 +57,12 @@ static HttpReason vote_on_broken(const HttpFacts *facts) {
 
 static HttpReason vote_on_response(const HttpFacts *facts) {
         const bool is_cut_off = facts->end == HTTP_END_CUT_OFF || facts->end == HTTP_END_LIMIT ||
-                                facts->end == HTTP_END_HTTP2_REJECTED;
+                                facts->end == HTTP_END_HTTP2_REJECTED || facts->end == HTTP_END_TIMEOUT;
 
         switch (facts->verdict) {
         case RESPONSE_OK:
-                /* The part that has arrived passes, which is enough unless the check needs all of it. */
-                if (is_cut_off && facts->needs_whole_body)
+                /* The part that has arrived passes, which is enough unless more had to come. */
+                if (is_cut_off && facts->lacks_body)
                         return vote_on_broken(facts);
                 return may_be_login_page(facts) ? HTTP_ABSTAIN_WITHOUT_LOGIN : HTTP_UP;
         case RESPONSE_FAILED:

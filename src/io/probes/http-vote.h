@@ -37,9 +37,9 @@ typedef struct HttpFacts {
         HttpEnd end;
         const HttpHead *head; /* as far as it has arrived */
         ResponseVerdict verdict;
-        bool expects_status;  /* that of the head */
-        bool expects_content; /* which a login page would not have */
-        bool needs_whole_body;
+        bool expects_status;   /* that of the head */
+        bool expects_content;  /* which a login page would not have */
+        bool lacks_body;       /* more of it had to arrive before that end: see probes/http-body.h */
         bool withholds_secret; /* since a redirect to another server */
         bool is_diverted;      /* that redirect was a temporary one */
         bool awaits_proxy;     /* the proxy has the request, and nothing has come back */

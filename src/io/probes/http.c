@@ -28,7 +28,6 @@
 
 #define CAUSE_MAX_BYTES 380 /* so that a detail has room for the origin */
 #define WITHHELD "the check's secrets do not follow a redirect to another server"
-#define STREAM_USEC USEC_PER_SEC /* a body without a length that lasts longer counts as a stream */
 
 /* What a probe has measured up to a moment. */
 typedef struct Times {
@@ -60,6 +59,7 @@ typedef struct Http {
         Route *route;
         Transfer *transfer;
         usec_t phase_usec; /* when the present phase began */
+        usec_t heard_usec; /* when the last header or piece of the body came */
 
         bool verified;
         char *unable;   /* what this node lacks */
@@ -528,7 +528,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         facts.verdict = http_response_judge(http->response, is_whole(http, transfer, code), &finding);
         facts.rejects_tls = !http->verified && cause != TLS_NO_FAULT && cause != TLS_CLOSED &&
                             cause != TLS_BROKEN;
-        facts.needs_whole_body = http_response_is_short(http->response);
+        facts.lacks_body = http_body_is_awaited(http_response_arrival(http->response));
         if (head->is_complete && head->status == 401 && !facts.expects_status) {
                 g_autofree char *challenges = http_head_values(head, "www-authenticate");
 
@@ -597,13 +597,13 @@ static int on_stream(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-/* The time for the rest of a short body does not count. */
+/* The time for the rest of the body does not count. */
 static void note_answer(Http *http) {
         if (http->probe->answered_usec > 0 || !http_response_is_settled(http->response))
                 return;
         http->probe->answered_usec = now_boottime();
         /* without the timer, the probe's timeout ends the wait */
-        if (http_response_is_chunked(http->response))
+        if (http_response_arrival(http->response)->kind == BODY_STREAM)
                 (void) sd_event_add_time_relative(http->probe->context->network->event, &http->stream_timer,
                                 CLOCK_BOOTTIME, STREAM_USEC, 10 * USEC_PER_MSEC, on_stream, http);
 }
@@ -654,6 +654,7 @@ static size_t on_header(char *line, size_t size, size_t n, void *userdata) {
         if (http->suspects_header)
                 http2_headers_line(&http->http2_headers, head, line, n);
         wants_more = http_response_header(http->response, line, n);
+        http->heard_usec = now_boottime();
         note_answer(http);
         if (head->is_complete && !is_trailer)
                 begin_excerpt(http);
@@ -664,6 +665,7 @@ static size_t on_body(char *piece, size_t size, size_t n, void *userdata) {
         Http *http = userdata;
         const bool wants_more = !http->only_quotes && http_response_body(http->response, piece, n);
 
+        http->heard_usec = now_boottime();
         note_answer(http);
         if (http->excerpt)
                 http_excerpt_feed(http->excerpt, piece, n);
@@ -778,8 +780,16 @@ static void time_out(Http *http) {
         if (http->transfer && http->url->tls && !http->verified)
                 phase = " in the TLS handshake";
         if (head->is_complete) {
-                phase = ": the body has not ended, and is not as expected so far";
+                const HttpBody *body = http_response_arrival(http->response);
+                const usec_t silence = now_boottime() - http->heard_usec;
+
                 facts.verdict = http_response_judge(http->response, /* whole= */ false, &finding);
+                facts.lacks_body = http_body_fails_at_timeout(body, silence, http->probe->timeout);
+                if (facts.verdict != RESPONSE_OK)
+                        phase = ": the body has not ended, and is not as expected so far";
+                else
+                        phase = body->n_bytes > 0 ? ": only a part of the body has arrived"
+                                                  : ": the body has not arrived";
         }
         if (facts.verdict == RESPONSE_REDIRECTED) /* there is no time for that */
                 facts.verdict = RESPONSE_BROKEN;

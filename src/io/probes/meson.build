@@ -14,6 +14,7 @@ room_sources = files(
         'grpc-health.c',
         'grpc.c',
         'html-text.c',
+        'http-body.c',
         'http-charset.c',
         'http-digest.c',
         'http-excerpt.c',

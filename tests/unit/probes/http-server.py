@@ -73,6 +73,10 @@ async def answer(path, fields, writer):
     elif verb == "slow":
         writer.write(head(200, "OK"))
         await dribble(writer, b"x", 0.02)
+    elif verb == "late":
+        writer.write(head(200, "OK", "Content-Length: 4"))
+        await asyncio.sleep(0.6)
+        writer.write(b"late")
     elif verb == "mute":
         await asyncio.sleep(3600)
     elif verb == "cut":

@@ -15,6 +15,7 @@ unit_tests += [
         ['probes-rdap', files('test-rdap.c'), shell_dep],
         ['probes-udp', files('test-udp.c'), shell_dep],
         ['probes-resolvers', files('test-resolvers.c'), shell_dep],
+        ['probes-http-body', files('test-http-body.c'), shell_dep],
         ['probes-http-response', files('test-http-response.c'), shell_dep],
         ['probes-http', files('test-http.c'), http_test_dep],
         ['probes-token-standing', files('test-token-standing.c'), shell_dep],

@@ -417,7 +417,9 @@ static void test_framing(void) {
         fixture_open(&f, &options);
         expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: 65536\r\n\r\n", OBSERVATION_FAILED,
                         CUT_SHORT);
-        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: 65537\r\n\r\n", OBSERVATION_OK, "");
+        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: 65537\r\n\r\n", OBSERVATION_FAILED,
+                        CUT_SHORT);
+        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: 65537\r\n\r\nx", OBSERVATION_OK, "");
         expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: x\r\n\r\n", OBSERVATION_ABSTAINED,
                         "status 200, but * (*Content-Length*)*");
         expect_bytes(&f, &check, "raw", "HTTP/1.1 300\r\nLocation:\r\n /ok\r\nLocation: /ok\r\n\r\n",
@@ -447,17 +449,54 @@ static void test_framing(void) {
         fixture_close(&f);
 }
 
-/* The time for it does not count either. */
-static void test_slow_short_body(void) {
+/* The time for it does not count. */
+static void test_late_body(void) {
+        g_autofree char *target = url("http", "127.0.0.1", "http", "late");
         _cleanup_(observation_freep) Observation *o = NULL;
+        Check check = make_check(CHECK_HTTP, target);
+        const usec_t began = now_boottime();
+        Fixture f;
+
+        fixture_open(&f, &options);
+        o = observe(&f, &check);
+        g_assert_cmpint(o->result, ==, OBSERVATION_OK);
+        g_assert_cmpuint(o->total, <, now_boottime() - began - 100 * USEC_PER_MSEC);
+        fixture_close(&f);
+}
+
+static void test_missing_body(void) {
+        static const char *const empty = OK_HEAD "Content-Length: 9\r\n\r\n";
+        static const char *const begun = OK_HEAD "Content-Length: 9\r\n\r\nsome";
+        static const char *const nothing = "timeout after 500ms: the body has not arrived";
+        static const char *const a_part = "timeout after 500ms: only a part of the body has arrived";
+        g_autofree char *escaped = g_uri_escape_string(empty, NULL, /* allow_utf8= */ FALSE);
+        g_autofree char *redirect = g_strdup_printf("HTTP/1.1 302\r\nLocation: /open/%s\r\n\r\n", escaped);
         Check check = make_check(CHECK_HTTP, "");
         Fixture f;
 
         fixture_open(&f, &options);
-        check.timeout = 2 * USEC_PER_SEC;
-        o = observe_bytes(&f, check, "open", OK_HEAD "Content-Length: 9\r\n\r\nsome");
-        g_assert_cmpint(o->result, ==, OBSERVATION_OK);
-        g_assert_cmpuint(o->total, <, check.timeout);
+        check.timeout = 500 * USEC_PER_MSEC;
+        expect_bytes(&f, &check, "open", empty, OBSERVATION_FAILED, nothing);
+        expect_bytes(&f, &check, "open", begun, OBSERVATION_FAILED, a_part);
+        expect_bytes(&f, &check, "raw", redirect, OBSERVATION_FAILED, nothing);
+        expect_bytes(&f, &check, "open",
+                        OK_HEAD "Content-Encoding: gzip\r\nContent-Length: 99\r\n\r\n\x1f\x8b",
+                        OBSERVATION_FAILED, nothing);
+        check.body_match = (char *) "some";
+        expect_bytes(&f, &check, "open", begun, OBSERVATION_FAILED, a_part);
+        check.body_match = NULL;
+        check.invert = true;
+        expect_bytes(&f, &check, "open", empty, OBSERVATION_OK, "");
+        check.invert = false;
+
+        check.timeout = check.interval = USEC_PER_HOUR; /* these probes must not wait for it */
+        expect_bytes(&f, &check, "open", OK_HEAD "Content-Length: 9000000000\r\n\r\nx", OBSERVATION_OK, "");
+        check.method = (char *) "HEAD";
+        expect_bytes(&f, &check, "open", OK_HEAD "Content-Length: 9000000000\r\n\r\n", OBSERVATION_OK, "");
+        check.method = NULL;
+        check.expect_status = (char *) "304";
+        expect_bytes(&f, &check, "open", "HTTP/1.1 304\r\nContent-Length: 70000\r\n\r\n", OBSERVATION_OK,
+                        "");
         fixture_close(&f);
 }
 
@@ -1510,7 +1549,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/timeouts", test_timeouts);
         g_test_add_func("/probes/http/broken", test_broken);
         g_test_add_func("/probes/http/framing", test_framing);
-        g_test_add_func("/probes/http/slow-short-body", test_slow_short_body);
+        g_test_add_func("/probes/http/late-body", test_late_body);
+        g_test_add_func("/probes/http/missing-body", test_missing_body);
         g_test_add_func("/probes/http/streams", test_streams);
         g_test_add_func("/probes/http/compression", test_compression);
         g_test_add_func("/probes/http/time-of-repeat", test_time_of_repeat);
