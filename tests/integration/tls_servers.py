@@ -111,6 +111,15 @@ class Servers(contextlib.ExitStack):
             daemon off; master_process off; pid {self.dir}/nginx.pid; events {{}}
             http {{ access_log off; ssl_protocols TLSv1.2 TLSv1.3; {paths} {blocks} }}"""))
 
+    def nginx_http2(self, file, sites):
+        """sites: directives by name. Each has the port NAME without TLS, and the port NAME-tls."""
+        paths = "".join(f"{kind}_temp_path {self.dir};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        blocks = "".join(f"""server {{ listen 127.0.0.1:{self.port(name)} http2;
+            listen 127.0.0.1:{self.port(name + "-tls")} ssl http2; {more} }}""" for name, more in sites.items())
+        self.run(f"{list(sites)[-1]}-tls", "/usr/sbin/nginx", "-e", "stderr", "-c", self.write("nginx.conf", f"""
+            daemon off; master_process off; pid {self.dir}/nginx.pid; events {{}}
+            http {{ access_log off; ssl_certificate {file}.crt; ssl_certificate_key {file}.key; {paths} {blocks} }}"""))
+
     def apache(self, file, *sites):
         """Each site is (name of the port, more directives). Below /require and /optional, it asks for a client
         certificate, and so only after the request. /denied is forbidden to all."""

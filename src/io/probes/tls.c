@@ -1,15 +1,21 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Completes a TLS handshake, after STARTTLS if the check says so, and verifies the certificate. */
+/* Completes a TLS handshake, after STARTTLS if the check says so, and verifies the certificate.
+ *
+ * In TLS 1.3, the client's certificate is in the last flight of the handshake, so a server can reject it
+ * only afterwards (RFC 8446 section 4.4.2.4). So a probe that has one waits briefly for an alert. */
 
 #include <errno.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 
 #include "base/text.h"
+#include "net/clock.h"
 #include "probes/context.h"
 #include "probes/starttls.h"
 #include "probes/tls-client.h"
+
+#define REJECTION_WAIT_USEC USEC_PER_SEC
 
 typedef struct TlsProbe {
         Probe *probe;
@@ -22,7 +28,50 @@ typedef struct TlsProbe {
         GString *reply;
 
         TlsClient client;
+        sd_event_source *rejection_timer;
 } TlsProbe;
+
+/* ---- after the handshake ---- */
+
+/* Servers log clients that just disconnect. */
+static void say_goodbye(TlsProbe *tls) {
+        if (tls->step->size > 0)
+                (void) gnutls_record_send(tls->client.session, tls->step->request, tls->step->size);
+        (void) gnutls_bye(tls->client.session, GNUTLS_SHUT_WR);
+}
+
+static void tls_pass(TlsProbe *tls) {
+        say_goodbye(tls);
+        probe_finish(tls->probe, OBSERVATION_OK, "");
+}
+
+static int on_no_rejection(sd_event_source *source, uint64_t usec, void *userdata) {
+        tls_pass(userdata);
+        return 0;
+}
+
+/* The goodbye must wait too. If it met a closed socket, GnuTLS would no longer read the alert. */
+static void rejection_await(TlsProbe *tls) {
+        tls->probe->answered_usec = now_boottime();
+        (void) sd_event_source_set_io_events(tls->io, EPOLLIN);
+        /* without the timer, the probe's timeout ends the wait */
+        (void) sd_event_add_time_relative(tls->probe->context->network->event, &tls->rejection_timer,
+                        CLOCK_BOOTTIME, REJECTION_WAIT_USEC, 10 * USEC_PER_MSEC, on_no_rejection, tls);
+}
+
+/* Only an alert is a rejection. A server that has accepted the certificate may greet, or just close. */
+static void rejection_continue(TlsProbe *tls) {
+        char byte;
+        const ssize_t n = gnutls_record_recv(tls->client.session, &byte, sizeof(byte));
+        TlsFault fault;
+
+        if (n == GNUTLS_E_AGAIN || n == GNUTLS_E_INTERRUPTED)
+                return;
+        if (n != GNUTLS_E_FATAL_ALERT_RECEIVED)
+                return tls_pass(tls);
+        fault = tls_session_fault(tls->client.session, (int) n, /* in_handshake= */ false);
+        tls_client_fail(&tls->client, &fault, /* hint= */ NULL);
+}
 
 /* ---- the handshake ---- */
 
@@ -48,10 +97,10 @@ static void handshake_continue(TlsProbe *tls) {
 
         peer = tls_session_peer(tls->client.session);
         result = probe_verify(tls->probe, &peer, tls->name, &detail);
-        /* Servers log clients that just disconnect. */
-        if (tls->step->size > 0)
-                (void) gnutls_record_send(tls->client.session, tls->step->request, tls->step->size);
-        (void) gnutls_bye(tls->client.session, GNUTLS_SHUT_WR);
+        if (result == OBSERVATION_OK && peer.is_tls13 && text_is_set(tls->probe->check->client_cert) &&
+                        gnutls_certificate_client_get_request_status(tls->client.session))
+                return rejection_await(tls);
+        say_goodbye(tls);
         probe_finish_as(tls->probe, result,
                         result == OBSERVATION_FAILED ? REASON_BAD_CERTIFICATE : REASON_OTHER, detail);
 }
@@ -104,7 +153,9 @@ static int on_ready(sd_event_source *source, int fd, uint32_t events, void *user
         /* sd-event polls before each dispatch. One-shot mode stops epoll from returning all ready sockets
          * every time. */
         (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
-        if (tls->client.session)
+        if (tls->probe->answered_usec > 0)
+                rejection_continue(tls);
+        else if (tls->client.session)
                 handshake_continue(tls);
         else
                 step_continue(tls);
@@ -154,6 +205,8 @@ static void tls_expired(Probe *probe) {
 
         if (tls->dial)
                 return dial_expire(tls->dial, on_dialled);
+        if (probe->answered_usec > 0)
+                return tls_pass(tls);
         probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, detail);
 }
 
@@ -164,6 +217,7 @@ static void tls_cancel(Probe *probe) {
                 return;
         (void) dial_cancel(tls->dial);
         (void) sd_event_source_disable_unref(tls->io);
+        (void) sd_event_source_disable_unref(tls->rejection_timer);
         tls_client_done(&tls->client);
         (void) close_fd(tls->fd);
         (void) g_string_free(tls->reply, /* free_segment= */ TRUE);
