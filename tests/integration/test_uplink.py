@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A single host loses its uplink, while its dnsmasq has the names of the targets in its cache."""
 
+import concurrent.futures
 import contextlib
 import fnmatch
 import json
@@ -136,6 +137,69 @@ def test_only_a_job():
         wait_until("the resolver is stored", lambda: memory.exists() and "127.0.0.1" in memory.read_text())
         bed.filter("drop")
         bed.expect(["job"], "abstained: this node cannot reach the internet, so the job may be unable to report", "up")
+
+
+def test_gateway_without_route():
+    """As for a container on a host with only one IP version."""
+    families = [("192.0.2.100", "203.0.113.7", "203.0.113.8"), ("2001:db8::100", "2001:db8:1::7", "2001:db8:1::8")]
+    with netns.Network(1) as network, Cluster(1, namespaces=network.names) as cluster:
+        host, world = network.names[0], network.world
+        for namespace, address in (host, "2001:db8::1/64"), (world, "2001:db8::100/64"):
+            netns.run("ip", "-n", namespace, "addr", "add", address, "dev", "eth0", "nodad")
+        netns.run("ip", "netns", "exec", world, "sysctl", "-qw", "net.ipv4.ip_forward=1",
+                  "net.ipv6.conf.all.forwarding=1", "net.ipv4.icmp_ratelimit=0", "net.ipv6.icmp.ratelimit=0")
+        for gateway, _, alive in families:
+            netns.run("ip", "-n", host, "route", "add", "default", "via", gateway)
+            netns.run("ip", "-n", world, "addr", "add", alive, "dev", "lo")
+        node = cluster.up().nodes[0]
+
+        def vote(line):
+            kind, *rest = line.split()
+            done = node.quctl("--json=short", "check", "add", kind, "trial", *rest, "--timeout=1500ms", "--dry-run",
+                              check=False)
+            first = json.loads(done.stdout)["votes"][0]
+            return f"{first['result']}: {first['detail']}"
+
+        def probes(address):
+            place = f"[{address}]" if ":" in address else address
+            return [f"udp {place}:9 --send x", f"dns example.org --resolver {address}", f"icmp {address}",
+                    f"tcp {place}:80", f"http http://{place}/", f"grpc {place}:80", f"redis {place}:80"]
+
+        def expect(lines, beginning):
+            with concurrent.futures.ThreadPoolExecutor(4) as pool:
+                votes = dict(zip(lines, pool.map(vote, lines)))
+            assert all(each.startswith(beginning) for each in votes.values()), votes
+
+        memory = node.dir / "state" / "resolvers.json"
+
+        def restart(state, forgets=False):
+            wait_until(f"both versions are {state}", lambda: memory.read_text().count(f'"{state}"') == 2)
+            node.stop()
+            if forgets:
+                memory.unlink()
+            node.start()
+            cluster.settled()
+
+        no_route = "abstained: no route from this node"
+        for kind in range(4):  # UDP, DNS, ICMP and TCP each learn it on a socket of their own
+            expect([probes(dead)[kind] for _, dead, _ in families], no_route)
+            restart("unreachable", forgets=kind < 3)
+
+        # A gateway that limits the rate of its errors is mostly silent.
+        for _, dead, _ in families:
+            netns.run("ip", "-n", world, "route", "add", "blackhole", dead)
+        all_probes = [line for _, dead, _ in families for line in probes(dead)]
+        expect(all_probes, no_route)
+        for _, dead, _ in families:
+            netns.run("ip", "-n", world, "route", "del", "blackhole", dead)
+
+        # Once an IP version has worked, the same error is an outage.
+        (_, _, alive4), (_, dead6, alive6) = families
+        expect([f"icmp {alive4}"], "ok")
+        expect([f"tcp [{dead6}]:80"], no_route)
+        expect([f"tcp [{alive6}]:80"], "failed: connection refused")
+        restart("works")
+        expect(all_probes, "failed")
 
 
 if __name__ == "__main__":

@@ -163,17 +163,31 @@ static void dial_note_address(Dial *dial, const Address *address) {
         dial->scope = address_scope(address);
 }
 
+static void dial_note_unable(Dial *dial, int error) {
+        if (dial->unable)
+                return;
+        dial->unable = dial_error_text(error);
+        dial->unable_kind = dial_error_kind(error);
+}
+
 static void attempt_fail(Attempt *attempt, int error, bool at_once) {
         Dial *dial = attempt->dial;
 
         dial->is_refused |= error == ECONNREFUSED || error == ECONNRESET;
-        if (!at_once || !dial_error_is_local(error))
+        if (at_once && dial_error_is_local(error))
+                dial_note_unable(dial, error);
+        else if (family_memory_excuses(dial->options.families, &attempt->address))
+                dial_note_unable(dial, ENETUNREACH);
+        else
                 dial_note_failure(dial, error);
-        else if (!dial->unable) {
-                dial->unable = dial_error_text(error);
-                dial->unable_kind = dial_error_kind(error);
-        }
         attempt_close(attempt);
+}
+
+static void dial_give_up(Dial *dial) {
+        if (dial->failure)
+                dial_finish(dial, DIAL_FAILED, dial->failure_kind, dial->failure);
+        else
+                dial_finish(dial, DIAL_UNABLE, dial->unable_kind, dial->unable ?: "no address");
 }
 
 static void on_connected(void *userdata, int fd, uint32_t events) {
@@ -184,6 +198,7 @@ static void on_connected(void *userdata, int fd, uint32_t events) {
 
         if (events != EPOLLOUT && getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &length) < 0)
                 error = errno;
+        family_memory_note(dial->options.families, &attempt->address, error);
         if (dial->n_begun > 1)
                 dial_note_address(dial, &attempt->address);
         if (error == 0)
@@ -240,10 +255,8 @@ static void dial_next(Dial *dial) {
                 }
                 attempt_fail(attempt, -r, /* at_once= */ true);
         }
-        if (dial->n_open == 0 && dial->failure)
-                dial_finish(dial, DIAL_FAILED, dial->failure_kind, dial->failure);
-        else if (dial->n_open == 0)
-                dial_finish(dial, DIAL_UNABLE, dial->unable_kind, dial->unable ?: "no address");
+        if (dial->n_open == 0)
+                dial_give_up(dial);
 }
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {
@@ -294,10 +307,11 @@ void dial_expire(Dial *dial, dial_done_t done) {
         dial->done = done;
         if (!dial->resolve) {
                 for (size_t i = 0; i < dial->n_begun; i++)
-                        if (dial->attempts[i].fd >= 0)
+                        if (dial->attempts[i].fd >= 0) {
                                 dial_note_address(dial, &dial->attempts[i].address);
-                dial_note_failure(dial, ETIMEDOUT);
-                dial_finish(dial, DIAL_FAILED, dial->failure_kind, dial->failure);
+                                attempt_fail(&dial->attempts[i], ETIMEDOUT, /* at_once= */ false);
+                        }
+                dial_give_up(dial);
                 return;
         }
         answer = resolve_expire(TAKE_PTR(dial->resolve));

@@ -3,11 +3,13 @@
 
 /* Resolves a host and connects to it as in RFC 8305: if an address is slow, the next one is tried beside it.
  *
- * DIAL_UNABLE is a local problem: no descriptors, no permission, or an immediate error about the route or
- * address family. If the target itself failed on any address, the result is DIAL_FAILED. */
+ * DIAL_UNABLE is a local problem: no descriptors, no permission, an immediate error about the route or
+ * address family, or a failure that net/family-memory.h excuses. If the target itself failed on any address,
+ * the result is DIAL_FAILED. */
 
 #include <stdbool.h>
 
+#include "net/family-memory.h"
 #include "net/poller.h"
 #include "net/resolver.h"
 
@@ -40,6 +42,7 @@ typedef struct DialOptions {
         Poller *poller;
         Resolver *resolver;
         int (*make_socket)(int family, int type, int protocol);
+        FamilyMemory *families;  /* may be NULL */
         AddressScope redirected; /* scope of the redirecting server; narrower scopes are rejected */
         int family;              /* AF_UNSPEC: any */
         resolve_done_t resolved; /* sees the lookup before the dial connects; may be NULL */

@@ -76,9 +76,11 @@ static int link_open(Link *link, int type) {
         if (r < 0)
                 return r;
         (void) sd_event_source_set_io_fd_own(link->io, true);
-        (void) TAKE_FD(fd);
         if (type == SOCK_STREAM)
                 link->stream = g_byte_array_new();
+        else
+                family_memory_watch(client->families, &link->address, fd);
+        (void) TAKE_FD(fd);
         return 0;
 }
 
@@ -224,9 +226,13 @@ static void link_take(Link *link, const uint8_t *packet, size_t size, bool is_cu
 static void read_datagram(Link *link, int fd) {
         uint8_t packet[DATAGRAM_MAX_BYTES];
         const ssize_t n = recv(fd, packet, sizeof(packet), MSG_TRUNC);
+        const int error = n < 0 ? errno : 0;
         const size_t size = MIN((size_t) n, sizeof(packet));
 
-        if (n < 0 && errno != EAGAIN)
+        if (error == EAGAIN)
+                return;
+        family_memory_note(link->query->client->families, &link->address, error);
+        if (n < 0)
                 link_fail(link);
         else if (n > 0 && dns_reply_is_for(packet, size, link->query->packet, link->query->size))
                 link_take(link, packet, size, /* is_cut_off= */ size < (size_t) n);

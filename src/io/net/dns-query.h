@@ -11,6 +11,7 @@
 
 #include "net/dns-config.h"
 #include "net/dns-message.h"
+#include "net/family-memory.h"
 
 typedef struct DnsQuery DnsQuery;
 
@@ -19,6 +20,7 @@ typedef struct DnsClient {
         sd_event *event;
         DnsConfig *config;
         int (*make_socket)(int family, int type, int protocol);
+        FamilyMemory *families; /* learns what the servers and the routers answer; may be NULL */
 } DnsClient;
 
 /* Returns a connected socket, or -errno. Lookups pile up while the servers are silent, so they get -EMFILE

@@ -18,6 +18,7 @@ room_sources = files(
         'dns-query.c',
         'dns-servers.c',
         'dns-stub.c',
+        'family-memory.c',
         'hosts.c',
         'http-head.c',
         'http-url.c',

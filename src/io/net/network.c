@@ -40,7 +40,8 @@ int network_new(sd_event *event, const NetworkOptions *options, Network **ret) {
         r = curl_loop_new(event, network->poller, &network->curl);
         if (r < 0)
                 return r;
-        network->dial = (DialOptions){ event, network->poller, network->resolver, make_socket };
+        network->dial = (DialOptions){ event, network->poller, network->resolver, make_socket,
+                options->families };
         network->authorities = authorities_new(
                         options->ca_file ? (const char *[]){ options->ca_file, NULL } : NULL);
 

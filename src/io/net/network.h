@@ -13,6 +13,7 @@
 typedef struct NetworkOptions {
         const char *ca_file;   /* PEM; NULL: the system's */
         DnsMemory *dns_memory; /* borrowed, for all resolvers; may be NULL */
+        FamilyMemory *families; /* borrowed; may be NULL */
 
         /* for tests */
         const char *dns_servers; /* instead of resolv.conf's, as "127.0.0.1:5353" */

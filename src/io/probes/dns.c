@@ -5,8 +5,11 @@
  * The resolvers of the check are its target: their silence is a failure. Other resolvers are a part of this
  * node, as in net/resolver.h. */
 
+#include <errno.h>
+
 #include "model/dns.h"
 #include "model/to-phrase.h"
+#include "net/address-order.h"
 #include "net/clock.h"
 #include "net/dns-control.h"
 #include "net/dns-message.h"
@@ -17,6 +20,7 @@
 
 typedef struct Dns {
         char *name;
+        DnsClient client;
         DnsQuery *query;
         DnsControl *control; /* NULL: the resolvers are the target */
         bool replied;
@@ -44,10 +48,23 @@ static bool is_denied(const Dns *dns) {
                (dns->reply.rcode == DNS_NOERROR || dns->reply.rcode == DNS_NXDOMAIN);
 }
 
+/* Whether the silence of the check's resolvers is due to an IP version that this node lacks. */
+static bool lacks_family(const Dns *dns) {
+        const DnsConfig *config = dns->client.config;
+        bool is_excused = false;
+
+        for (const Address *server = config->servers; server < config->servers + config->n_servers; server++)
+                if (family_memory_excuses(dns->client.families, server))
+                        is_excused = true;
+                else if (address_has_route(server))
+                        return false;
+        return is_excused;
+}
+
 static void dns_finish(Probe *probe, LookupBlame blame) {
         Dns *dns = probe->work;
         const DnsProgress *progress = dns_query_progress(dns->query);
-        const int error = progress->send_error;
+        const int error = lacks_family(dns) ? ENETUNREACH : progress->send_error;
         g_autofree char *detail = NULL;
         ReasonKind kind;
 
@@ -153,7 +170,10 @@ static int dns_start(Probe *probe) {
                                 "--resolver");
                 return 0;
         }
-        r = dns_query_start(resolver_client(probe->resolver), dns->name, type->number,
+        dns->client = *resolver_client(probe->resolver);
+        if (names_servers)
+                dns->client.families = probe->context->network->dial.families;
+        r = dns_query_start(&dns->client, dns->name, type->number,
                         DNS_QUERY_EDNS | (expects_error ? DNS_QUERY_ANY_RCODE : 0), on_reply, probe,
                         &dns->query);
         if (r == -EINVAL) { /* an international name may be too long in its ASCII form */

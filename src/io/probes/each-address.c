@@ -106,6 +106,7 @@ static void vote(Probe *probe) {
         g_autoptr(GString) text =
                         g_string_new(decisive->observation->result == OBSERVATION_OK ? merged->detail : "");
         const Reason *of_part = decisive->observation->reason ?: &(Reason){};
+        const bool lacks_route = !decisive->has_route || of_part->kind == REASON_NO_ROUTE;
 
         merged->resolve = MAX(merged->resolve, probe->observation->resolve);
         merge_certificates(each, merged);
@@ -129,7 +130,7 @@ static void vote(Probe *probe) {
                                         .status = of_part->status,
                                         .subject = of_part->subject,
                                         .text = text->str,
-                                        .hint = merged->result != OBSERVATION_OK && !decisive->has_route
+                                        .hint = merged->result != OBSERVATION_OK && lacks_route
                                                                 ? (char *) "use --nodes or --ip"
                                                                 : NULL });
 }

@@ -13,6 +13,7 @@
 #include <sys/epoll.h>
 
 #include "base/limits.h"
+#include "model/to-phrase.h"
 #include "net/clock.h"
 #include "net/detail.h"
 #include "net/dial.h"
@@ -90,14 +91,18 @@ static void handle_reply(IcmpSocket *s, const Address *from, const uint8_t *data
                 return;
 
         echo = echo_find(s, ntohs(packet.sequence));
-        if (echo && echo->token == packet.token &&
-                        (address_is_same_host(&echo->to, from) || address_is_of_many(&echo->to)))
-                echo_conclude(echo, ntohs(packet.sequence), ECHO_ANSWERED, REASON_OTHER, "");
+        if (!echo || echo->token != packet.token ||
+                        !(address_is_same_host(&echo->to, from) || address_is_of_many(&echo->to)))
+                return;
+        family_memory_note(s->sockets->network->dial.families, from, /* error= */ 0);
+        echo_conclude(echo, ntohs(packet.sequence), ECHO_ANSWERED, REASON_OTHER, "");
 }
 
 static void handle_error(IcmpSocket *s, struct msghdr *message, const uint8_t *data, size_t n) {
         int level = s->family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6;
         int type = s->family == AF_INET ? IP_RECVERR : IPV6_RECVERR;
+        FamilyMemory *families = s->sockets->network->dial.families;
+        const struct sock_extended_err *error = NULL;
         g_autofree char *text = NULL;
         IcmpPacket packet;
         Echo *echo;
@@ -110,9 +115,16 @@ static void handle_error(IcmpSocket *s, struct msghdr *message, const uint8_t *d
 
         for (struct cmsghdr *c = CMSG_FIRSTHDR(message); c; c = CMSG_NXTHDR(message, c))
                 if (c->cmsg_level == level && c->cmsg_type == type)
-                        text = icmp_error_text(
-                                        (const struct sock_extended_err *) (const void *) CMSG_DATA(c));
-        if (text)
+                        error = (const void *) CMSG_DATA(c);
+        text = error ? icmp_error_text(error) : NULL;
+        if (!text)
+                return;
+        if (error->ee_errno == ENETUNREACH)
+                family_memory_note(families, &echo->to, ENETUNREACH);
+        if (family_memory_excuses(families, &echo->to))
+                echo_conclude(echo, ntohs(packet.sequence), ECHO_UNABLE, REASON_NO_ROUTE,
+                                reason_kind_to_phrase(REASON_NO_ROUTE));
+        else
                 echo_conclude(echo, ntohs(packet.sequence), ECHO_FAILED, REASON_OTHER, text);
 }
 

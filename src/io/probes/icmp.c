@@ -229,13 +229,25 @@ static int icmp_start(Probe *probe) {
         return 0;
 }
 
+/* Whether all unanswered requests have an IP version that this node lacks. */
+static bool lacks_family(const Icmp *icmp) {
+        FamilyMemory *families = icmp->probe->context->network->dial.families;
+
+        for (const Ping *ping = icmp->pings; ping < icmp->pings + icmp->n_begun; ping++)
+                if (ping->echo && !family_memory_excuses(families, &ping->address))
+                        return false;
+        return !icmp->error;
+}
+
 static void icmp_expired(Probe *probe) {
         Icmp *icmp = probe->work;
 
-        if (!icmp->resolve)
-                return icmp_judge(icmp);
-
-        probe_expire_lookup(probe, TAKE_PTR(icmp->resolve));
+        if (icmp->resolve)
+                probe_expire_lookup(probe, TAKE_PTR(icmp->resolve));
+        else if (lacks_family(icmp))
+                probe_finish_with(probe, OBSERVATION_ABSTAINED, &(Reason){ .kind = REASON_NO_ROUTE });
+        else
+                icmp_judge(icmp);
 }
 
 static void icmp_cancel(Probe *probe) {

@@ -30,12 +30,17 @@ typedef struct Udp {
         char *send, *match;
         size_t send_size, match_size;
         unsigned n_replies;
+        bool is_silent; /* at the timeout, a destination that this node can reach has not replied */
         /* What went wrong, the most telling first. */
         char *wrong_reply, *failure, *unable;
         ReasonKind failure_kind, unable_kind;
 } Udp;
 
 static void send_next(Probe *probe);
+
+static FamilyMemory *families_of(const Probe *probe) {
+        return probe->context->network->dial.families;
+}
 
 static void give_up(Probe *probe, bool is_timeout) {
         const Udp *udp = probe->work;
@@ -45,7 +50,7 @@ static void give_up(Probe *probe, bool is_timeout) {
                 probe_finish_wrong_reply(probe, udp->wrong_reply);
         else if (udp->failure)
                 probe_finish_as(probe, OBSERVATION_FAILED, udp->failure_kind, udp->failure);
-        else if (is_timeout)
+        else if (is_timeout && udp->is_silent)
                 probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, "no reply");
         else
                 probe_finish_as(probe, OBSERVATION_ABSTAINED, udp->unable_kind, udp->unable);
@@ -96,13 +101,21 @@ static int on_readable(sd_event_source *source, int fd, uint32_t events, void *u
         Destination *destination = userdata;
         char reply[UINT16_MAX];
         const ssize_t n = recv(fd, reply, sizeof reply, 0);
+        const int error = n < 0 ? errno : 0;
+        FamilyMemory *families = families_of(destination->probe);
 
-        if (n >= 0)
+        if (error == EAGAIN || error == EINTR)
+                return 0;
+        family_memory_note(families, &destination->address, error);
+        if (n >= 0) {
                 take_reply(destination, reply, (size_t) n);
-        else if (errno != EAGAIN && errno != EINTR) {
-                note_error(destination, errno, /* is_local= */ false);
-                send_next(destination->probe);
+                return 0;
         }
+        if (family_memory_excuses(families, &destination->address))
+                note_error(destination, ENETUNREACH, /* is_local= */ true);
+        else
+                note_error(destination, error, /* is_local= */ false);
+        send_next(destination->probe);
         return 0;
 }
 
@@ -118,6 +131,7 @@ static int send_to(Destination *destination) {
                                 SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_UDP);
                 if (destination->fd < 0 || connect(destination->fd, &address->sa, address->length) < 0)
                         return -errno;
+                family_memory_watch(families_of(destination->probe), address, destination->fd);
                 r = sd_event_add_io(network->event, &destination->io, destination->fd, EPOLLIN, on_readable,
                                 destination);
                 if (r < 0)
@@ -211,9 +225,16 @@ static int udp_start(Probe *probe) {
 static void udp_expired(Probe *probe) {
         Udp *udp = probe->work;
 
-        if (!udp->resolve)
-                return give_up(probe, /* is_timeout= */ true);
-        probe_expire_lookup(probe, TAKE_PTR(udp->resolve));
+        if (udp->resolve)
+                return probe_expire_lookup(probe, TAKE_PTR(udp->resolve));
+        for (size_t i = 0; i < udp->n_destinations; i++) {
+                Destination *destination = &udp->destinations[i];
+
+                if (family_memory_excuses(families_of(probe), &destination->address))
+                        note_error(destination, ENETUNREACH, /* is_local= */ true);
+                udp->is_silent |= !destination->has_failed;
+        }
+        give_up(probe, /* is_timeout= */ true);
 }
 
 static void udp_cancel(Probe *probe) {
