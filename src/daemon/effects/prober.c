@@ -31,6 +31,7 @@ struct Prober {
         prober_probed_t probed;
         void *userdata;
         DnsMemory dns_memory;
+        FamilyMemory families;
         Network *network;
         ProbeContext *context;
         GHashTable *running;   /* number -> Running */
@@ -60,10 +61,10 @@ static void on_hasten(void *userdata, const char *check_id) {
         local_defer(local);
 }
 
-static void on_dns_memory_changed(void *userdata) {
+static void on_memory_changed(void *userdata) {
         const Prober *prober = userdata;
 
-        resolvers_file_write(prober->local, prober->dns_memory.servers);
+        resolvers_file_write(prober->local, &prober->dns_memory, &prober->families);
 }
 
 int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t probed, void *userdata,
@@ -82,10 +83,14 @@ int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t pro
         prober->running = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, running_free);
         prober->abstained = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
         prober->drops = drop_journal_new();
-        prober->dns_memory = (DnsMemory){ resolvers_file_read(local), on_dns_memory_changed, prober };
+        prober->dns_memory = (DnsMemory){ .changed = on_memory_changed, .userdata = prober };
+        prober->families = (FamilyMemory){ .changed = on_memory_changed, .userdata = prober };
+        resolvers_file_read(local, &prober->dns_memory, &prober->families);
 
         r = network_new(loop_probe_event(local->loop),
-                        &(NetworkOptions){ .dns_memory = &prober->dns_memory }, &prober->network);
+                        &(NetworkOptions){ .dns_memory = &prober->dns_memory,
+                                        .families = &prober->families },
+                        &prober->network);
         if (r < 0)
                 return r;
         r = probe_context_new(prober->network, loop_stalled, prober, &prober->context);
