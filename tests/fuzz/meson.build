@@ -18,6 +18,7 @@ fuzz_targets = [
         ['handedit', files('fuzz-handedit.c'), pure_dep],
         ['history', files('fuzz-history.c'), shell_dep, '20'],
         ['grpc', files('fuzz-grpc.c'), shell_dep],
+        ['grpc-call', files('fuzz-grpc-call.c'), shell_dep],
         ['http', files('fuzz-http.c'), shell_dep],
         ['icmp', files('fuzz-icmp.c'), shell_dep],
         ['join', files('fuzz-join.c'), shell_dep],

@@ -22,6 +22,7 @@ enum {
         STATUS_PERMISSION_DENIED = 7,
         STATUS_RESOURCE_EXHAUSTED = 8,
         STATUS_UNIMPLEMENTED = 12,
+        STATUS_UNAVAILABLE = 14,
         STATUS_UNAUTHENTICATED = 16,
 };
 
@@ -209,6 +210,16 @@ bool grpc_answer_asks_for_pause(const GrpcAnswer *answer) {
                 return answer->head.status == 401 || answer->head.status == 429;
         return status == STATUS_PERMISSION_DENIED || status == STATUS_RESOURCE_EXHAUSTED ||
                status == STATUS_UNAUTHENTICATED;
+}
+
+bool grpc_answer_may_need_secrets(const GrpcAnswer *answer) {
+        guint64 status;
+
+        assert(answer);
+
+        if (read_status(answer, &status))
+                return status != STATUS_OK && status != STATUS_UNAVAILABLE;
+        return answer->head.has_frames && !is_grpc(&answer->head) && answer->head.status < 500;
 }
 
 static const char *meaning_of_status(guint64 status) {

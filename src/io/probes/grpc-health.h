@@ -33,5 +33,7 @@ bool grpc_answer_body(GrpcAnswer *answer, const char *piece, size_t n);
 bool grpc_answer_is_conclusive(const GrpcAnswer *answer);
 /* More requests could prolong a rate limit, or lock an account. */
 bool grpc_answer_asks_for_pause(const GrpcAnswer *answer);
+/* Whether it may be wrong only because the request had no secrets. A gateway may also route by them. */
+bool grpc_answer_may_need_secrets(const GrpcAnswer *answer);
 /* *ret_reason is NULL if the result is OBSERVATION_OK. may_quote: it may contain the server's message. */
 ObservationResult grpc_answer_judge(const GrpcAnswer *answer, bool may_quote, Reason **ret_reason);

@@ -15,8 +15,7 @@
 struct ProbeRequest {
         const Check *check;
         const char *method;
-        const char *data;     /* NULL: none */
-        GBytes *grpc_message; /* NULL: it is no call of gRPC */
+        const char *data; /* NULL: none */
         char *token;
         bool left_origin;
         GPtrArray *lines;           /* of the headers */
@@ -52,7 +51,6 @@ ProbeRequest *probe_request_free(ProbeRequest *request) {
         curl_slist_free_all(request->cookies);
         (void) http_digest_free(request->digest);
         (void) secret_free(request->token);
-        g_bytes_unref(request->grpc_message);
         g_free(request);
         return NULL;
 }
@@ -76,11 +74,6 @@ void probe_request_set_token(ProbeRequest *request, const char *token) {
 
 const char *probe_request_token(const ProbeRequest *request) {
         return request->left_origin ? NULL : request->token;
-}
-
-void probe_request_set_grpc_message(ProbeRequest *request, GBytes *message) {
-        request->method = "POST";
-        request->grpc_message = g_bytes_ref(message);
 }
 
 /* RFC 9110 section 15.4 */
@@ -205,6 +198,18 @@ static void add_secret_headers(ProbeRequest *request) {
         }
 }
 
+const GPtrArray *probe_request_grpc_headers(ProbeRequest *request, bool with_secrets) {
+        g_ptr_array_set_size(request->lines, 0);
+        for (char **p = request->check->headers; p && *p; p++)
+                g_ptr_array_add(request->lines, g_strdup(*p));
+        if (with_secrets)
+                add_secret_headers(request);
+        add_default(request, "Content-Type:", " ", "application/grpc");
+        add_default(request, "TE:", " ", "trailers"); /* grpcio refuses a call without it */
+        add_default(request, "User-Agent:", " ", "quptime/" QUPTIME_VERSION);
+        return request->lines;
+}
+
 /* The headers that libcurl must know about. */
 static void announce_headers(ProbeRequest *request, CURL *easy) {
         unsigned i;
@@ -237,10 +242,6 @@ static void set_headers(ProbeRequest *request, const HttpUrl *url, bool is_forwa
                 add_secret_headers(request);
         if (request->data && strchr("{[", *request->data))
                 add_default(request, "Content-Type:", " ", "application/json");
-        if (request->grpc_message) {
-                add_default(request, "Content-Type:", " ", "application/grpc");
-                add_default(request, "TE:", " ", "trailers"); /* grpcio refuses a call without it */
-        }
         /* Or the proxy's cache answers for a dead target (RFC 9111 section 5.2.1.4). A header of the check
          * with that name is one more member of the list. */
         if (is_forwarded)
@@ -295,27 +296,15 @@ char *probe_request_key_problem(const ProbeRequest *request) {
         return r < 0 ? g_strdup_printf("cannot use the client certificate: %s", gnutls_strerror(r)) : NULL;
 }
 
-/* It contains zero bytes. */
-static void set_grpc_message(const ProbeRequest *request, CURL *easy) {
-        size_t size;
-        const void *bytes = g_bytes_get_data(request->grpc_message, &size);
-
-        (void) curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE, (long) size);
-        (void) curl_easy_setopt(easy, CURLOPT_POSTFIELDS, bytes);
-}
-
 int probe_request_apply(ProbeRequest *request, const HttpUrl *url, bool is_forwarded, CURL *easy) {
         static const char *const with_length[] = { "POST", "PUT", "PATCH", NULL }; /* RFC 9110 section 8.6 */
 
-        if (request->grpc_message)
-                set_grpc_message(request, easy);
-        else if (g_str_equal(request->method, "HEAD"))
+        if (g_str_equal(request->method, "HEAD"))
                 (void) curl_easy_setopt(easy, CURLOPT_NOBODY, 1L);
         else if (request->data || g_strv_contains(with_length, request->method))
                 (void) curl_easy_setopt(easy, CURLOPT_POSTFIELDS, request->data ?: "");
         (void) curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, request->method);
-        if (!request->grpc_message)
-                (void) curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, ""); /* all that libcurl has */
+        (void) curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, ""); /* all that libcurl has */
         set_cookies(request, easy);
         set_headers(request, url, is_forwarded, easy);
         return uses_key(request) ? set_key(request, easy) : 0;

@@ -20,8 +20,8 @@ ProbeRequest *probe_request_free(ProbeRequest *request); /* after its transfer *
 void probe_request_set_token(ProbeRequest *request, const char *token);
 const char *probe_request_token(const ProbeRequest *request); /* NULL: the present request has none */
 
-/* Makes it a call of gRPC with this body, which is referenced. */
-void probe_request_set_grpc_message(ProbeRequest *request, GBytes *message);
+/* The lines of the headers for a call of gRPC. Borrowed until the next call. */
+const GPtrArray *probe_request_grpc_headers(ProbeRequest *request, bool with_secrets);
 
 /* Whether it has a header that a forwarding proxy would replace or drop. */
 bool probe_request_needs_tunnel(const ProbeRequest *request, const HttpUrl *url);

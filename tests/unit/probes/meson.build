@@ -10,6 +10,7 @@ unit_tests += [
         ['probes-domain', files('test-domain.c'), shell_dep],
         ['probes-expectations', files('test-expectations.c'), shell_dep],
         ['probes-failed-login', files('test-failed-login.c'), shell_dep],
+        ['probes-grpc-call', files('test-grpc-call.c'), shell_dep],
         ['probes-grpc-health', files('test-grpc-health.c'), shell_dep],
         ['probes-unit-state', files('test-unit-state.c'), shell_dep],
         ['probes-rdap', files('test-rdap.c'), shell_dep],
