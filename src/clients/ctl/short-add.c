@@ -67,7 +67,7 @@ static const Flag *find_option(char *const *argv) {
         for (size_t i = 0; i < G_N_ELEMENTS(tables) && !option; i++)
                 option = flag_find(tables[i], name, /* letter= */ 0);
         for (CheckKind kind = 0; kind < _CHECK_KIND_MAX && !option; kind++)
-                if (check_kind_has(kind, KIND_DATABASE))
+                if (kind_has_connection_string(kind))
                         option = flag_find(long_form(check_kinds[kind].name)->flags, name, /* letter= */ 0);
         return option;
 }

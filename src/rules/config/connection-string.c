@@ -78,6 +78,10 @@ static void take_parameter(Parts *parts, const char *key, size_t length, const c
 
 /* ---- URLs ---- */
 
+bool kind_has_connection_string(CheckKind kind) {
+        return check_kind_has(kind, KIND_DATABASE) || check_kinds[kind].tls_schemes;
+}
+
 /* Also of "jdbc:mysql://" and "postgresql+psycopg://". */
 static bool find_scheme(const char *text, Scheme *ret) {
         size_t n;
@@ -91,7 +95,7 @@ static bool find_scheme(const char *text, Scheme *ret) {
                 const CheckKindInfo *info = &check_kinds[kind];
                 bool tls;
 
-                if (!check_kind_has(kind, KIND_DATABASE))
+                if (!kind_has_connection_string(kind))
                         continue;
                 tls = is_one_of(text, n, info->tls_schemes ?: "");
                 if (tls || is_one_of(text, n, info->name) || is_one_of(text, n, info->schemes ?: "")) {
@@ -243,6 +247,15 @@ static const char *make_target(const Parts *parts, char **ret) {
         return NULL;
 }
 
+/* gRPC has no port of its own. A path might mean a service, and without it the check would watch another. */
+static const char *complete_grpc(Parts *parts) {
+        if (text_is_set(parts->database))
+                return THE_STRING "has a path; remove it, and enter a service separately";
+        if (!text_is_set(parts->port) && parts->tls)
+                replace(&parts->port, g_strdup("443"));
+        return text_is_set(parts->port) ? NULL : THE_STRING "names no port; for example grpc://orders:50051";
+}
+
 static bool kind_has(CheckKind kind, const char *field) {
         return field_is_of_kind(object_field(&check_type, field), check_kind_to_string(kind));
 }
@@ -334,7 +347,10 @@ int connection_string_split(const char *text, ConnectionString *ret, const char 
 
         if (kind < 0)
                 return kind;
-        problem = read_parts(&parts, text) ?: make_target(&parts, &target);
+        problem = read_parts(&parts, text);
+        if (!problem && kind == CHECK_GRPC)
+                problem = complete_grpc(&parts);
+        problem = problem ?: make_target(&parts, &target);
         if (problem) {
                 if (reterr_problem)
                         *reterr_problem = connection_string_is_of_dotnet(text) ? DOTNET_PROBLEM : problem;
@@ -355,7 +371,7 @@ int connection_string_split(const char *text, ConnectionString *ret, const char 
 const char *check_split_target(Check *check) {
         _cleanup_(connection_string_done) ConnectionString string = {};
 
-        if (!check->target || !check_is_database(check) ||
+        if (!check->target || !kind_has_connection_string(check->type) ||
                         connection_string_split(check->target, &string, /* reterr_problem= */ NULL) < 0 ||
                         string.kind != check->type)
                 return NULL;

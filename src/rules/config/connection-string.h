@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Splits the connection string of a database or a broker, such as "postgres://monitor:secret@db/shop", into
- * the fields of a check. No problem and no warning quotes any part of it, because that may be the
- * password. */
+/* Splits the connection string of a database, a broker or a gRPC server, such as
+ * "postgres://monitor:secret@db/shop", into the fields of a check. No problem and no warning quotes any part
+ * of it, because that may be the password. */
 
 #include "model/check.h"
 
@@ -16,6 +16,7 @@ typedef struct ConnectionString {
 } ConnectionString;
 void connection_string_done(ConnectionString *string);
 
+bool kind_has_connection_string(CheckKind kind);
 /* The kind that the start of the text names, even if the rest is invalid. -ENOMSG: it is no such string.
  * The string may be in quotes, and follow the name of a setting, such as "DATABASE_URL=". */
 int connection_string_kind(const char *text);

@@ -75,7 +75,8 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                         { "orders", "orders.example.com:50051", "the server reports NOT_SERVING",
                                         "the server reports SERVING" },
                         .traits = KIND_DIALS | KIND_CERTIFICATE | KIND_TLS_FIRST | KIND_SERVER_NAME |
-                                  KIND_HEADERS | KIND_EACH_ADDRESS | KIND_INVERTIBLE },
+                                  KIND_HEADERS | KIND_EACH_ADDRESS | KIND_INVERTIBLE,
+                        .tls_schemes = "grpcs" },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 

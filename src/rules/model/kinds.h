@@ -59,8 +59,8 @@ typedef struct CheckKindInfo {
         KindTraits traits;
         uint16_t port;     /* if the target names none; 0: there is no default */
         uint16_t tls_port; /* replaces it if the check begins with TLS; 0: the same port */
-        /* The name of a database is a scheme of its connection strings. These are further ones, separated
-         * by spaces. Both may be NULL. */
+        /* Of its connection strings, separated by spaces. Both may be NULL. For a database, and for a kind
+         * with tls_schemes, the name is a scheme too. */
         const char *schemes, *tls_schemes;
         const char *unseen_without_login; /* with KIND_LOGIN: continues "check db has no password, so" */
 } CheckKindInfo;

@@ -43,6 +43,8 @@ static void test_kinds(void) {
                 { "db:5432", "tcp" },
                 { "http://db:3306", "http" },
                 { "postgres://db:3306", "postgres" },
+                { "grpc://orders:50051", "grpc" },
+                { "grpcs://orders", "grpc" },
                 { "db", NULL },
         };
 

@@ -48,6 +48,9 @@ static void test_parts(void) {
                 { "rediss://default:pw@cache:6380", "redis cache:6380 default pw - tls" },
                 { "mqtts://ann:pw@broker", "mqtt broker - - - tls warning" },
                 { "mongodb://db/admin?replicaSet=a&tls=true", "mongodb db - - - tls" },
+                { "grpc://orders:50051/", "grpc orders:50051 - - -" },
+                { "GRPCS://[::1]", "grpc [::1]:443 - - - tls" },
+                { "grpcs://ann:pw@orders:1", "grpc orders:1 - - - tls warning" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -88,6 +91,9 @@ static void test_refusals(void) {
                 { CHECK_POSTGRES, "User ID=ann;Password=hush;Host=db", ".NET" },
                 { CHECK_MYSQL, "Server=db;Uid=ann;Pwd=hush;", ".NET" },
                 { CHECK_MYSQL, "Host=db;Uid=ann;Pwd=hush;", ".NET" },
+                { CHECK_GRPC, "grpc://orders", "names no port" },
+                { CHECK_GRPC, "grpcs://orders/shop.Orders", "has a path" },
+                { CHECK_HTTP, "grpc://orders:50051", "of the type grpc" },
                 { CHECK_TCP, "redis://:hush@cache", "of the type redis" },
                 { CHECK_HTTP, "redis://:hush@cache", "of the type redis" },
         };
@@ -116,6 +122,7 @@ static void test_default_ports(void) {
                 { CHECK_MQTT, "mqtt://broker", "broker:1883" },
                 { CHECK_MQTT, "mqtts://broker", "broker:8883" },
                 { CHECK_MONGODB, "db:1", "db:1" },
+                { CHECK_GRPC, "grpcs://orders", "orders:443" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {

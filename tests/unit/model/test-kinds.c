@@ -65,7 +65,8 @@ static void expect_connection_string(CheckKind kind) {
         _cleanup_(check_freep) Check *check =
                         check_copy(&(Check){ .name = "a", .type = kind, .target = url });
 
-        g_assert_cmpint(connection_string_kind(url) == (int) kind, ==, check_is_database(check));
+        g_assert_cmpint(connection_string_kind(url) == (int) kind, ==,
+                        check_is_database(check) || kind == CHECK_GRPC);
         if (!check_is_database(check))
                 return;
         object_normalize(&check_type, check);
