@@ -185,14 +185,18 @@ class Mongo(Server):
         log = self.log.read_text()
         return "Waiting for connections" in log[log.rfind("Build Info"):] and super().is_ready()
 
-    def run(self, **command):
-        """The connection that has run the command."""
+    def is_primary(self):
+        with self.run(expected=b"\10ismaster\0\1", isMaster=1):
+            return True
+
+    def run(self, expected=b"", **command):
+        """The connection that has run the command. Its reply must contain the expected bytes."""
         body = b"\0" * 5 + bson({**command, "$db": "admin"})
         connection = socket.create_connection(("127.0.0.1", self.port), 120)
         connection.sendall(struct.pack("<4i", 16 + len(body), 1, 0, 2013) + body)
         size = int.from_bytes(connection.recv(4, socket.MSG_WAITALL), "little")
         reply = connection.makefile("rb").read(max(size - 4, 0))
-        if b"\1ok\0" + struct.pack("<d", 1) not in reply:
+        if b"\1ok\0" + struct.pack("<d", 1) not in reply or expected not in reply:
             connection.close()
             raise ConnectionRefusedError(reply)
         return connection

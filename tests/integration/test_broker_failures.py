@@ -75,8 +75,39 @@ def test_roles_of_mongodb():
             {"_id": 0, "host": member.address}, {"_id": 1, "host": arbiter.address, "arbiterOnly": True}]}).close()
         monitor.add("mongodb", "arbiter", arbiter.target)
         wait_for("the primary steps down", lambda: member.run(replSetStepDown=3600, force=True), 60).close()
-        monitor.add("mongodb", "secondary", member.target)
-        monitor.expect_outage("secondary", member.recovering(), "neither primary nor secondary")
+        with member.recovering():
+            assert "neither primary nor secondary" in monitor.trial("mongodb", member.target)
+        wait_for("DOWN", lambda: monitor.mails("DOWN", "arbiter"), 90)
+        wait_for("no primary", lambda: "sees no primary" in monitor.trial("mongodb", member.target), 30)
+        member.run(replSetFreeze=0).close()
+        wait_for("RECOVERED", lambda: monitor.mails("RECOVERED", "arbiter"), 60)
+
+
+def test_election_of_mongodb():
+    """An election is no outage, but the loss of the majority is one."""
+    if Mongo.MISSING:
+        return Mongo.MISSING
+    options = "--replSet", "set"
+    with Mongo(*options) as first, Mongo(*options) as second, Mongo(*options) as watched, Monitor() as monitor:
+        first.run(replSetInitiate={"_id": "set", "members": [
+            {"_id": number, "host": member.address, "priority": 2 - number}
+            for number, member in enumerate((first, second, watched))]}).close()
+        wait_for("a primary", first.is_primary, 90)
+        monitor.add("mongodb", "secondary", watched.target)
+        monitor.expect_outage("secondary", watched.recovering(), "neither primary nor secondary")
+
+        first.kill()
+
+        def is_elected():
+            assert monitor.trial("mongodb", watched.target) == "ok: "
+            return second.is_primary()
+        wait_for("the next primary", is_elected, 60)
+        assert len(monitor.mails("DOWN", "secondary")) == 1
+
+        with second.frozen():
+            down = wait_for("DOWN", lambda: monitor.mails("DOWN", "secondary")[1:], 90)[0]
+            assert "sees no primary" in down.text, down.text
+        wait_for("RECOVERED", lambda: monitor.mails("RECOVERED", "secondary")[1:], 60)
 
 
 def test_mongos():

@@ -15,6 +15,8 @@
 #define ERROR_UNAUTHORIZED 13
 #define ERROR_SHUTDOWN_IN_PROGRESS 91
 
+constexpr uint64_t ELECTION_MAX_MSEC = 45000; /* see lacks_primary() */
+
 enum {
         BSON_DOUBLE = 0x01,
         BSON_STRING = 0x02,
@@ -43,8 +45,12 @@ typedef struct Element {
 /* What the reply says at its top level. */
 typedef struct Hello {
         bool ok;
-        bool has_role;
+        bool is_primary; /* a server without a replica set and the router mongos say so, too */
+        bool follows;    /* it is a secondary or an arbiter */
+        bool names_set, names_primary;
         bool lacks_replica_set;
+        uint64_t now_msec, last_write_msec; /* since 1970; 0: the reply lacks it */
+        uint32_t delay_sec;                 /* by which the member stays behind on purpose */
         uint32_t error;
         const char *message; /* of the error, not terminated */
         size_t message_size;
@@ -141,13 +147,36 @@ static bool is_true(const Element *element) {
 
 /* ---- the reply ---- */
 
-static void hello_note(Hello *hello, const Element *element) {
-        /* A server without a replica set and the router mongos call themselves primary, too. */
-        static const char *const roles[] = { "ismaster", "isWritablePrimary", "secondary", "arbiterOnly",
-                NULL };
+static bool has_name(const Element *element, const char *name, const char *other_name) {
+        return strcmp(element->name, name) == 0 || strcmp(element->name, other_name) == 0;
+}
 
-        if (g_strv_contains(roles, element->name))
-                hello->has_role |= is_true(element);
+/* 0: the document has no such date */
+static uint64_t find_date(const Element *document, const char *name) {
+        const uint8_t *at = document->value + 4, *end = document->value + document->size - 1;
+        Element element;
+
+        for (; at < end && read_element(at, end, &element); at = element.value + element.size)
+                if (element.type == BSON_DATE && strcmp(element.name, name) == 0)
+                        return read_le64(element.value);
+        return 0;
+}
+
+static void hello_note(Hello *hello, const Element *element) {
+        if (has_name(element, "ismaster", "isWritablePrimary"))
+                hello->is_primary |= is_true(element);
+        else if (has_name(element, "secondary", "arbiterOnly"))
+                hello->follows |= is_true(element);
+        else if (strcmp(element->name, "setName") == 0)
+                hello->names_set = true;
+        else if (strcmp(element->name, "primary") == 0)
+                hello->names_primary = true;
+        else if (strcmp(element->name, "localTime") == 0 && element->type == BSON_DATE)
+                hello->now_msec = read_le64(element->value);
+        else if (strcmp(element->name, "lastWrite") == 0 && element->type == BSON_DOCUMENT)
+                hello->last_write_msec = find_date(element, "lastWriteDate");
+        else if (has_name(element, "slaveDelay", "secondaryDelaySecs") && element->type == BSON_INT32)
+                hello->delay_sec = read_le32(element->value);
         else if (strcmp(element->name, "ok") == 0)
                 hello->ok = is_true(element);
         else if (strcmp(element->name, "isreplicaset") == 0)
@@ -183,8 +212,21 @@ static DialogueReply not_ready(const char *cause) {
         return (DialogueReply){ .answer = DATABASE_NOT_READY, .cause = cause };
 }
 
+/* A set has no primary during each election, which takes about 12 s, and drivers wait for its end. The time
+ * of the last write shows how long the primary has been gone, because even an idle one writes at least every
+ * 20 s. So a member that has no primary and a write from 30 s ago is up, and 15 s later it is down. */
+static bool lacks_primary(const Hello *hello) {
+        const uint64_t patience_msec = ELECTION_MAX_MSEC + (uint64_t) hello->delay_sec * 1000;
+        const bool has_recent_write = hello->last_write_msec > 0 &&
+                                      hello->now_msec < hello->last_write_msec + patience_msec;
+
+        return hello->names_set && !hello->names_primary && !has_recent_write;
+}
+
 static DialogueReply hello_judge(const Hello *hello) {
-        if (hello->ok && hello->has_role)
+        if (hello->ok && hello->follows && lacks_primary(hello))
+                return not_ready("the server sees no primary in its replica set");
+        if (hello->ok && (hello->is_primary || hello->follows))
                 return (DialogueReply){ .answer = DATABASE_SERVES };
         if (hello->ok && hello->lacks_replica_set)
                 return not_ready("the server is not yet or no longer a member of its replica set");

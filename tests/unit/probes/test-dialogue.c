@@ -324,6 +324,24 @@ static void test_mongodb(void) {
         expect_hello(BYTES("\2me\0\xff\xff\xff\xff"), OBSERVATION_FAILED, OTHER_PROTOCOL);
 }
 
+/* The last write was at 65.536 s. The server's clock shows the given milliseconds, of three bytes. */
+#define SECONDARY NO_PRIMARY "\10secondary\0\1\2setName\0\2\0\0\0s\0" OK
+#define WRITTEN "\3lastWrite\0\34\0\0\0\11lastWriteDate\0\0\0\1\0\0\0\0\0\0"
+#define CLOCK(msec) "\11localTime\0" msec "\0\0\0\0\0"
+#define ALMOST_45_SEC_LATER CLOCK("\xc7\xaf\1")
+#define AFTER_45_SEC CLOCK("\xc8\xaf\1")
+
+static void test_mongodb_without_primary(void) {
+        static const char none[] = "the server sees no primary in its replica set";
+
+        expect_hello(BYTES(SECONDARY WRITTEN ALMOST_45_SEC_LATER), OBSERVATION_OK, "");
+        expect_hello(BYTES(SECONDARY WRITTEN AFTER_45_SEC), OBSERVATION_FAILED, none);
+        expect_hello(BYTES(SECONDARY), OBSERVATION_FAILED, none);
+        expect_hello(BYTES(SECONDARY WRITTEN AFTER_45_SEC "\2primary\0\2\0\0\0a\0"), OBSERVATION_OK, "");
+        expect_hello(BYTES(SECONDARY WRITTEN AFTER_45_SEC "\20slaveDelay\0\1\0\0\0"), OBSERVATION_OK, "");
+        expect_hello(BYTES(SECONDARY WRITTEN CLOCK("\1\0\0")), OBSERVATION_OK, "");
+}
+
 /* ---- all three ---- */
 
 static const CheckKind kinds[] = { CHECK_REDIS, CHECK_MQTT, CHECK_MONGODB };
@@ -459,6 +477,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/dialogue/mqtt", test_mqtt);
         g_test_add_func("/probes/dialogue/mqtt-session", test_mqtt_session);
         g_test_add_func("/probes/dialogue/mongodb", test_mongodb);
+        g_test_add_func("/probes/dialogue/mongodb-without-primary", test_mongodb_without_primary);
         g_test_add_func("/probes/dialogue/wrong-server", test_wrong_server);
         g_test_add_func("/probes/dialogue/cancel", test_cancel);
         g_test_add_func("/probes/dialogue/tls", test_tls);
