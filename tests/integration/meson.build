@@ -32,6 +32,7 @@ foreach t : [
         'relays',
         'tls',
         'grpc',
+        'late_failures',
         'oauth',
         'login_first',
         'quote_body',
