@@ -187,7 +187,8 @@
     <!-- Tls: Whether a grpc, redis, mqtt or mongodb check connects with TLS. -->
     <property name="Tls" type="b" access="read"/>
 
-    <!-- Insecure: Whether probes accept a certificate without verifying it. -->
+    <!-- Insecure: Whether probes accept a certificate without verifying it. A database or grpc check then also
+         sends its secrets without TLS. -->
     <property name="Insecure" type="b" access="read"/>
 
     <!-- IgnoreExpiry: Whether the end of the certificate is neither shown nor announced. -->
