@@ -19,7 +19,7 @@ matches_any() ( # LINE PATTERN, with the names as the input
 
 test_ignore_file() {
         if [ -n "$ignored" ]; then
-                names=$(list_unit_names && list_mount_points && list_program_subjects)
+                names=$(list_unit_names && list_mount_points && list_zpool_subjects && list_program_subjects)
                 printf '%s\n' "$ignored" | while read -r line && read -r pattern; do
                         case $pattern in
                         'container '*' '*) ;; # a whole finding
@@ -27,7 +27,7 @@ test_ignore_file() {
                         esac
                         printf '%s\n' "$names" 2>/dev/null | matches_any "$line" "$pattern" ||
                                 warn "$beat_ignore_file: \"$pattern\" ignores nothing." \
-                                        'A line is a unit, a watched mount point, "container NAME", or the first word of a finding.'
+                                        'A line is a unit, a watched mount point, "zpool NAME", "container NAME", or the first word of a finding.'
                 done
         elif [ -e "$beat_ignore_file" ] || [ "$beat_ignore_file" != /etc/quptime-beat/ignore ]; then
                 cat "$beat_ignore_file" >/dev/null 2>&1 || warn "Cannot read $beat_ignore_file, so nothing is ignored."
@@ -46,6 +46,7 @@ advise_on_skipping() { # FINDING
                 return
                 ;;
         'container '*) subject=${1#* } && subject="container ${subject%% *}" ;;
+        'zpool '*' is '*full) subject=${1% is *} ;;
         *) subject=${1%% *} && subject=${subject%:} ;;
         esac
         # A mount point may have spaces.
@@ -74,8 +75,8 @@ print_advice() {
                 ! has_systemd || echo 'To clear an old failure of a unit, run "systemctl reset-failed".'
         fi
         advise_on_programs
-        if list_mounts | grep -q '^zfs '; then
-                warn "ZFS pools are not measured, only their datasets. A pool can be almost full without a finding."
+        if contains "$mount_table" ' - zfs ' && ! contains "$(list_zpools)" "$beat_tab"; then
+                warn "Only the ZFS datasets are measured, because \"zfs list\" shows no pool. In a container, also watch its host."
         fi
         if ! timeout 20 systemctl cat quptime-beat.timer >/dev/null 2>&1; then
                 echo 'This host has no quptime-beat.timer. It needs this line in "crontab -e" instead, with your options:'

@@ -14,7 +14,7 @@ join_settings() {
 grep_unit() ( # PATTERN
         set +f && set -- "^[[:space:]]*($1)"
         for dir in /etc/systemd/system /run/systemd/* /usr/local/lib/systemd/system /usr/lib/systemd/system; do
-                for name in "$unit" "${unit%%@*}@.service"; do
+                for name in "$unit" "${unit%%@*}@.${unit##*.}"; do
                         set -- "$@" "$dir/$name" "$dir/$name.d"/*.conf
                 done
         done
@@ -33,11 +33,17 @@ guess_unit_properties() {
         if [ -n "$beat_signal${SERVICE_RESULT:-}" ]; then echo ActiveState=deactivating; else echo ActiveState=activating; fi
 }
 
-# Sets unit, manager and unit_properties.
-find_own_unit() {
+# Sets unit and manager.
+name_own_unit() {
         cgroup=$(sed -nE 's/^[0-9]+:(name=systemd)?:(.*\.(service|scope))(\/.*)?$/\2/p' /proc/self/cgroup)
-        unit=${cgroup##*/} manager=--system unit_properties=
+        unit=${cgroup##*/} manager=--system
         ! contains "$cgroup" "/user@$beat_uid.service/" || manager=--user
+} 2>/dev/null
+
+# Also sets unit_properties.
+find_own_unit() {
+        name_own_unit
+        unit_properties=
         [ -n "$unit" ] || return 0
         names=MainPID,KillMode,ActiveState,Type,TimeoutStartUSec,RuntimeMaxUSec
         unit_properties=$(ask_systemd systemctl show -p $names "$unit" | join_settings)
@@ -77,12 +83,17 @@ would_disturb_unit() {
         fi
 }
 
+# Prints nothing for less than a second, or for "infinity".
+print_seconds() { # TIME_SPAN
+        systemd-analyze timespan "$1" | sed -nE 's/.*s: ([0-9]+)[0-9]{6}$/\1/p'
+}
+
 # Prints them in seconds. Of the settings in the unit's files, any may be in force.
 list_time_limits() {
         if unit_has ActiveState=active; then in_force=RuntimeMaxUSec; else in_force=TimeoutStartUSec; fi
         for setting in $unit_properties; do
                 has_word "$in_force TimeoutSec TimeoutStartSec RuntimeMaxSec" "${setting%%=*}" || continue
-                systemd-analyze timespan "${setting#*=}" | sed -nE 's/.*s: ([0-9]+)[0-9]{6}$/\1/p'
+                print_seconds "${setting#*=}"
         done
 }
 

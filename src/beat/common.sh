@@ -19,7 +19,6 @@ quptime-beat host [OPTION...]
 "on-success" and "on-failure" report the end of a system service. To use /etc/NAME.url, add this to its [Unit]:
   OnSuccess=quptime-beat-success@NAME.service
   OnFailure=quptime-beat-failure@NAME.service
-A timer may start hours late on purpose. Add its RandomizedDelaySec= and AccuracySec= to the grace time of the check.
 "host" reports failed units, and full or broken file systems. Run it every minute.
 It reports containers only if you enable their finder. "host --test" prints the command.
 

@@ -155,8 +155,7 @@ check_pools() {
         done | cat
 }
 
-find_in_disks() {
-        { command -v stat && command -v timeout; } >/dev/null && load_mount_table && mounts=$(list_mounts) || return
+check_mounts() {
         printf '%s\n' "$mounts" | {
                 set --
                 while read -r _ device state mount; do
@@ -174,5 +173,10 @@ find_in_disks() {
                         set -- "$@" "$mount"
                 done
                 [ $# = 0 ] || check_file_systems "$@"
-        } && check_pools && find_missing_disks
+        }
+}
+
+find_in_disks() {
+        { command -v stat && command -v timeout; } >/dev/null && load_mount_table && mounts=$(list_mounts) || return
+        if has_zfs; then check_mounts_and_zpools; else check_mounts; fi && check_pools && find_missing_disks
 }

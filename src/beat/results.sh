@@ -9,7 +9,8 @@
 # .PID.START_TIME. Only one process can win that rename, and the claim of a dead process is void.
 #
 # The file dropped-QUEUE says that a result was dropped. The nodes may have got the start of that run, and would report
-# it after --max-runtime. So the next result names no run, which ends any run.
+# it after --max-runtime. So the next result names no run, which ends any run. The file has a line for each failure
+# that was dropped, and the next failure reports their number.
 
 beat_retry_seconds=300
 
@@ -31,10 +32,10 @@ parse_result() { # FILE
         result_claim=${fields#"$result_run"}
 }
 
-# Sets n_waiting and last_number, and the files oldest_result, own_result, some_success and drop_mark, if they exist.
+# Sets n_waiting and last_number, and the files oldest_result, own_result, some_success, failures and drop_mark.
 scan_queue() {
         set +f
-        n_waiting=0 last_number=1000000000 oldest_result='' own_result='' some_success='' drop_mark=''
+        n_waiting=0 last_number=1000000000 oldest_result='' own_result='' some_success='' failures='' drop_mark=''
         for dir in $queue_dirs; do
                 { is_own_dir "$dir" && [ -w "$dir" ]; } || continue
                 [ ! -e "$dir/dropped-$queue" ] || drop_mark=$dir/dropped-$queue
@@ -47,7 +48,11 @@ scan_queue() {
                                 oldest_result=$file oldest_number=$result_number
                         fi
                         [ "$result_run" != "$run_id" ] || own_result=$file
-                        [ "$result_status" != 0 ] || some_success=${some_success:-$file}
+                        if [ "$result_status" = 0 ]; then
+                                some_success=${some_success:-$file}
+                        else
+                                failures="$failures $file"
+                        fi
                 done
         done
 }
@@ -58,7 +63,9 @@ is_own_result_waiting() {
 }
 
 drop_result() { # FILE
+        parse_result "$1"
         touch "${1%/*}/dropped-$queue"
+        [ "$result_status" = 0 ] || echo >>"${1%/*}/dropped-$queue"
         rm -f "$1"
 }
 
@@ -81,31 +88,66 @@ is_claim_valid() { # .PID.START_TIME
         [ -n "$1" ] && read_process "${claimant%.*}" && [ "$process_start" = "${1##*.}" ] && ! contains TZ "$process_state"
 }
 
-# A web application firewall takes many error messages for attacks.
-send_result() { # STATUS RUN OUTPUT_FILE
+# A web application firewall takes many error messages for attacks. So each further try sends less text.
+send_result() { # STATUS RUN OUTPUT_FILE [NOTE]
         if [ -s "$3" ]; then
                 send "$1?rid=$2" --data-binary "@$3" && return
+                [ -n "$is_filtered" ] || return 1
+        fi
+        if [ -n "${4:-}" ]; then
+                send "$1?rid=$2" --data-binary "$4" && return
                 [ -n "$is_filtered" ] || return 1
         fi
         send "$1?rid=$2"
 } >/dev/null
 
-send_claimed_result() {
-        if [ -z "$drop_mark" ]; then
-                send_result "$result_status" "$result_run" "$claimed"
-        else
-                send_result "$result_status" '' "$claimed" && rm -f "$drop_mark"
-        fi
-}
-
 has_outlived_retries() { # FILE
         ended=$(date -r "$1" +%s) && [ $(($(date +%s) - ended)) -gt $beat_retry_seconds ]
 }
 
-# A node dates a result by its arrival, so yesterday's failure would pass for today's. The newest result is always kept,
-# because the clock may have jumped, or the host may have slept.
+# A node dates a result by its arrival, so yesterday's failure would pass for today's. Sets note, which may be empty.
+describe_late_failure() {
+        note='' n_dropped=0
+        [ "$result_status" != 0 ] || return 0
+        [ -z "$drop_mark" ] || n_dropped=$(($(wc -l <"$drop_mark")))
+        ! has_outlived_retries "$claimed" || note="this run ended at $(date -u -r "$claimed" '+%Y-%m-%d %H:%M') UTC"
+        [ "$n_dropped" -eq 0 ] || note="$note${note:+; }$((n_dropped + 1)) runs failed"
+        note=${note:+[$note]}
+}
+
+# The note comes last, because a node keeps the end of the messages. On a full disk, only the note is sent.
+send_claimed_result() {
+        describe_late_failure
+        [ -z "$drop_mark" ] || result_run=''
+        if [ -n "$note" ] && [ -s "$claimed" ]; then
+                noted=${claimed%/*}/noted-$queue
+                printf '%s\n%s' "$(tr -d '\000' <"$claimed")" "$note" >"$noted" || rm -f "$noted"
+                send_result "$result_status" "$result_run" "$noted" "$note"
+                set -- $?
+                rm -f "$noted"
+        else
+                send_result "$result_status" "$result_run" "$claimed" "$note"
+                set -- $?
+        fi
+        [ "$1" = 0 ] && { [ -z "$drop_mark" ] || rm -f "$drop_mark"; }
+}
+
+has_other_late_failure() {
+        for file in $failures; do
+                [ "$file" = "$oldest_result" ] || ! has_outlived_retries "$file" || return 0
+        done
+        return 1
+}
+
+# After a day without a node, the results of a frequent job must not arrive as a series of outages. So of the late
+# results, only the newest failure is sent. The very last result is always kept, because the clock may have jumped, or
+# the host may have slept.
+#
+#   waiting   success  failure  success  failure  success   success
+#   age       50 min   40 min   30 min   20 min   10 min    0
+#   sent                                 with its time      yes
 is_outdated() { # FILE
-        [ "$n_waiting" -gt 1 ] && has_outlived_retries "$1"
+        [ "$n_waiting" -gt 1 ] && has_outlived_retries "$1" && { [ "$result_status" = 0 ] || has_other_late_failure; }
 }
 
 # Fails if no node takes it. If another process is sending it, this only waits a moment. Call scan_queue first.

@@ -33,7 +33,8 @@ retry() {
 
 # Every user can read the properties of a unit. So the URLs and a proxy's password travel in a private file.
 print_handover() {
-        printf '%s\n' "$(readlink /proc/self/ns/net)" "$run_id $queue $queue_dirs" "$beat_rejecting" "$beat_url_file"
+        printf '%s\n' "$(readlink /proc/self/ns/net)" "$run_id $queue $queue_dirs" "$beat_rejecting" "$beat_url_file" \
+                "$beat_delay"
         env | grep -iE '^(PATH|HOME|XDG_STATE_HOME|(https?|all|no)_proxy|CURL_CA_BUNDLE|SSL_CERT_(FILE|DIR))='
         printf '\n%s\n' "$beat_url_text"
 }
@@ -44,6 +45,7 @@ read_handover() {
         read -r run_id queue queue_dirs
         read -r beat_rejecting
         IFS= read -r beat_url_file
+        read -r beat_delay
         while IFS= read -r setting && [ -n "$setting" ]; do
                 export "${setting?}"
         done
@@ -164,6 +166,7 @@ report_end() {
         [ -s "$output" ] || output=/dev/null
         refresh_urls
         find_queue
+        beat_delay=$(print_start_delay)
         if ! enqueue_result "$output"; then
                 send_result "$status" "$run_id" "$output" ||
                         warn "$trouble Cannot retry, because none of $queue_dirs is writable. $answers"

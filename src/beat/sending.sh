@@ -3,6 +3,7 @@
 # ---- sending ----
 
 beat_deadline=''  # the second by which all nodes must have been tried, if a caller waits
+beat_delay=''     # the seconds by which a timer may delay the job, if that is known
 beat_rejecting='' # the nodes that have rejected the check or its token, and are not asked again
 
 # Such a curl still obeys --insecure, so any host would get the token.
@@ -54,6 +55,7 @@ call_curl() { # URL [CURL_OPTION...]
         share_time "$n_untried"
         set -- curl -q -gsS --max-time "$seconds" -o /dev/null -D - \
                 -w '\nIP address %{remote_ip}\nHTTP status %{http_code}\n' -K - "$@" -H "Known-Nodes: $n_known"
+        [ -z "$beat_delay" ] || set -- "$@" -H "Start-Delay: $beat_delay"
         # curl may wait for a name server beyond its own limit.
         [ "$beat_timeout" != clean ] || set -- timeout --foreground -s KILL "${seconds%.*}.9" "$@"
         echo "url = \"$beat_url\"" | LC_NUMERIC=C "$@" 2>&1 | tail -c 8192

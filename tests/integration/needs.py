@@ -66,6 +66,7 @@ PACKAGES = {
     "ssh-keygen": "openssh-client",
     "sshd": "openssh-server",
     "sysctl": "procps",
+    "systemd-analyze": "systemd",
     "systemd-nspawn": "systemd-container",
     "systemd-socket-activate": "systemd",
     "systemd-tmpfiles": "systemd",

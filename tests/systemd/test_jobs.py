@@ -16,6 +16,7 @@ retention:
     keep_daily: 7
 """
 LONGER_THAN_A_DOWN_TAKES = 30  # seconds
+LATE = "[this run ended at "
 
 
 @contextlib.contextmanager
@@ -119,9 +120,19 @@ def succeed(node, host, names):
     time.sleep(LONGER_THAN_A_DOWN_TAKES)
 
 
-def troubles(smtp):
-    """Such as "DOWN backup"."""
-    return [re.search(r"[A-Z][A-Z ]+ \w+", subject)[0] for subject in smtp.subjects() if "UP " not in subject]
+def texts(smtp, event):
+    """One mail may be about several jobs."""
+    return [" ".join(f"{mail.subject} {mail.text}".split()) for mail in smtp.mails if event in mail.subject]
+
+
+def await_recovery(smtp, name):
+    wait_for(f"the recovery of {name}", lambda: any(name in text for text in texts(smtp, "RECOVERED")), 180, every=1)
+
+
+def await_late_failure(smtp, name):
+    wait_for(f"the failure of {name}", lambda: any(name in text and LATE in text for text in texts(smtp, "DOWN")),
+             180, every=1)
+    await_recovery(smtp, name)
 
 
 def test_a_failure_while_the_host_is_offline():
@@ -137,8 +148,9 @@ def test_a_failure_while_the_host_is_offline():
         node.bed.testbed("heal")
         node.quctl("maintenance", "end", "planned")
         succeed(node, host, graces)
-        await_mail(smtp, "RECOVERED plain")
-        assert troubles(smtp) == ["DOWN plain", "RECOVERED plain"], smtp.subjects()
+        assert [LATE in text for text in texts(smtp, "DOWN")].count(False) == 1, smtp.subjects()
+        await_late_failure(smtp, "lenient")
+        await_recovery(smtp, "plain")
 
 
 def test_a_failure_while_the_node_is_off():
@@ -155,7 +167,10 @@ def test_a_failure_while_the_node_is_off():
         node.boot()
         await_mail(smtp, "CANNOT PROBE daily")
         succeed(node, host, schedules)
-        assert all("DOWN" not in one and "hourly" not in one for one in troubles(smtp)), smtp.subjects()
+        for name in schedules:
+            await_late_failure(smtp, name)
+        assert all(LATE in text for text in texts(smtp, "DOWN")), smtp.subjects()
+        assert not smtp.subjects("CANNOT PROBE hourly")
 
 
 if __name__ == "__main__":

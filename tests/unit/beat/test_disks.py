@@ -103,6 +103,60 @@ def a_pool_only_has_to_answer(server):
     assert look(server) == ["/mnt/dead gives errors; /mnt/hung1 does not answer; /mnt/hung2 does not answer"]
 
 
+def imitate_zfs(server, percent, datasets="9000 8000 8000 99 99", quota=None):
+    """A pool of 1,000 GiB with three datasets. The answer has the form of zfs-list(8)."""
+    imitate_mounts(server, "/mnt/a rw - zfs tank rw", r"/mnt/my\040b rw - zfs tank/b rw",
+                   "/mnt/quota rw - zfs tank/q rw")
+    used = percent * 10 << 30
+    server.replace("zfs", f"""#!/bin/sh
+        [ "$*" = 'list -Hp -d 0 -o name,used,available' ] || exit 2
+        printf 'tank\\t{used}\\t{(1000 << 30) - used}\\nempty pool\\t98304\\t{1 << 40}\\n'""")
+    server.replace("stat", f"""#!/bin/sh
+        for path; do
+                case $path in /mnt/quota) echo {quota or datasets} ;; /mnt/*) echo {datasets} ;; esac
+        done""")
+
+
+def a_full_zfs_pool_is_one_finding(server):
+    def see(percent, *options, **figures):
+        imitate_zfs(server, percent, **figures)
+        return look(server, *options)
+
+    over, full = "zpool tank is over 90 % full", "9000 0 0 99 0"
+    assert see(89) == [""] and see(97, "--test") == [over] and "ignore: zpool tank\n" in server.said
+    assert see(97, datasets="9000 450 450 99 5") == see(89) == []
+    assert see(100, datasets=full) == [f"zpool tank is full; zpool tank is over 99 % full; {over}"]
+    assert see(93, quota=full) == [f"/mnt/quota is full; {over}"]
+    assert see(50, quota=full) == ["/mnt/quota is over 90 % full; /mnt/quota is full"]
+    assert see(87) == [""] and see(87, "--limit=80") == ["zpool tank is over 80 % full"] and see(87) == [""]
+    for line, sent in ("zpool tank", ""), ("zpool", ""), ("/mnt/*", ""), ("/mnt/a", over), ("zpool empty pool", over):
+        (server.dir / "mine").write_text(line)
+        assert see(97, "--test", "--ignore-file", server.dir / "mine") == [sent], line
+        assert "ignores nothing" not in server.said, line
+
+
+def zfs_may_hang_fail_or_be_missing(server):
+    over = "zpool tank is over 90 % full"
+    imitate_zfs(server, 97, quota="9000 0 0 0 0")
+    assert look(server) == [f"/mnt/quota is full; {over}"]
+    imitate_zfs(server, 97)
+    server.replace("zfs", "#!/bin/sh\necho 'internal error: Invalid argument' >&2; exit 1\n")
+    assert look(server) == [f"zfs cannot list the pools; {over}"]
+    server.replace("zfs", "#!/bin/sh\necho hangs\n")
+    server.replace("timeout", '#!/bin/sh\n[ "$*" != "10 cat" ] || exec sed /hangs/Q124\nexec /usr/bin/timeout "$@"'
+                   .replace("sed", shutil.which("sed")))
+    assert look(server) == [f"zfs does not answer; {over}"]
+
+    imitate_zfs(server, 97, quota="9000 450 450 0 0")
+    server.replace("zfs", "#!/bin/sh\n")
+    assert look(server, "--test") == ["/mnt/quota is over 90 % full"] and "also watch its host" in server.said
+    if not os.path.exists("/dev/zfs"):  # as in a container
+        server.replace("zfs", "#!/bin/sh\necho '/dev/zfs and /proc/self/mounts are required.' >&2; exit 1\n")
+        assert look(server) == []
+        (server.bin / "zfs").unlink()
+        assert look(server) == []
+
+
 def a_full_disk_is_a_further_finding(server):
     def leave(free, size=1000, inodes="0 0"):
         server.replace("stat", f"#!/bin/sh\necho {size} {free} {free} {inodes}\n")
@@ -135,7 +189,8 @@ def a_healthy_look_starts_few_processes(server):
 
 CASES = (missing_disks, a_boot_delays_only_new_findings, no_automount_is_entered, a_full_disk_is_a_further_finding,
          one_bad_disk_hides_no_other, a_healthy_look_starts_few_processes,
-         a_broken_automount_does_not_recover_by_vanishing, a_pool_only_has_to_answer)
+         a_broken_automount_does_not_recover_by_vanishing, a_pool_only_has_to_answer,
+         a_full_zfs_pool_is_one_finding, zfs_may_hang_fail_or_be_missing)
 
 if __name__ == "__main__":
     harness.main({f"test_{case.__name__}_{shell}": functools.partial(with_server, case, shell)

@@ -9,7 +9,7 @@ import shutil
 import signal
 import subprocess
 
-from test_script import PATH, ROOT, TIMEOUT, Server, harness, hold_retries, shows_token, wait_for, with_server
+from test_script import PATH, ROOT, TIMEOUT, Server, harness, hold_retries, need, shows_token, wait_for, with_server
 
 # Prints each signal, and ends after SIGUSR2.
 COUNTER = """trap 'echo INT' INT; trap 'echo TERM' TERM; trap exit USR2
@@ -51,30 +51,59 @@ def results_keep_their_order(server):
     assert results(server) == ["0", "3", "0"] and server.node.beats[-2][1] == b"run 3\n"
 
 
-def an_old_result_does_not_pass_for_new(server):
+LATE = b"[this run ended at 2023-11-14 22:13 UTC"
+
+
+def run_unheard(server, *jobs):
+    """Afterwards, the results are old, their retries have ended, and the node is back."""
     hold_retries(server)
-    for status in 0, 3, 0:
-        server.run(f"echo run {status} >&2; exit {status}")
-        for file in server.waiting():
-            os.utime(file, (0, 1700000000))
+    for job in jobs:
+        server.run(job)
+    wait_for("the retries have ended", lambda: server.signal_all(signal.SIGKILL) or not server.processes())
+    for file in server.waiting():
+        os.utime(file, (0, 1700000000))
     server.node.beats.clear()
     server.node.status = 200
-    assert server.run("exit 4") == (4, b"", b"") and results(server) == ["4"] and not server.waiting()
-    assert server.node.beats[-1][0] == "4?rid=", "it also ends the run whose result was dropped"
+
+
+def bodies(server):
+    return [(suffix.partition("?")[0], body) for suffix, body in server.node.beats if not suffix.startswith("start")]
+
+
+def an_old_failure_is_sent_with_its_time(server):
+    run_unheard(server, "true", "echo broken >&2; exit 3", "true")
+    assert server.run("true") == (0, b"", b"") and not server.waiting("*{}*")
+    assert bodies(server) == [("3", b"broken\n" + LATE + b"]"), ("0", b"")]
+    assert server.node.beats[-1][0] == "0?rid=", "it also ends the run whose result was dropped"
     server.run("true")
     assert server.node.beats[-1][0].removeprefix("0?rid=").isalnum()
 
 
-def test_the_newest_result_is_kept_however_old():
+def old_failures_are_one_outage(server):
+    run_unheard(server, "exit 1", "true", "exit 2", "true", "exit 3")
+    server.run("echo new >&2; exit 4")
+    assert bodies(server) == [("3", LATE + b"; 3 runs failed]"), ("4", b"new\n")] and not server.waiting("*{}*")
+
+
+def test_a_refused_note_loses_no_failure():
     with Server("dash") as server:
-        release = hold_retries(server)
-        for status in 0, 3:
-            server.run(f"exit {status}")
-            os.utime(server.waiting()[-1], (0, 1700000000))
-        server.node.beats.clear()
-        release()
-        wait_for("the retries have ended", lambda: not server.processes())
-        assert server.node.beats == [("3?rid=", b"")]
+        run_unheard(server, "echo broken >&2; exit 3")
+        server.node.status_for_text = 403
+        server.run("true")
+        assert bodies(server) == [("3", b"broken\n" + LATE + b"]"), ("3", LATE + b"]"), ("3", b""), ("0", b"")]
+
+
+def test_the_newest_result_is_kept_however_old():
+    for statuses, sent in ((0, 3), ("3?rid=", LATE + b"]")), ((0, 0), ("0?rid=", b"")):
+        with Server("dash") as server:
+            release = hold_retries(server)
+            for status in statuses:
+                server.run(f"exit {status}")
+                os.utime(server.waiting()[-1], (0, 1700000000))
+            server.node.beats.clear()
+            release()
+            wait_for("the retries have ended", lambda: not server.processes())
+            assert server.node.beats == [sent]
 
 
 def a_refused_output_loses_no_status(server):
@@ -220,6 +249,45 @@ def the_end_of_a_service(server):
     assert report("on-failure", "") == ["fail The service has failed"]
 
 
+def a_result_says_how_late_the_timer_may_be(server):
+    """The answers have the form of systemctl, and the files are those of Debian."""
+    def delay(unit, *verb):
+        (server.dir / "cgroup").write_text(f"0::/system.slice/{unit}\n")
+        subprocess.run([*server.script, *(verb or ["run"]), "--url-file", server.urls, *([] if verb else ["true"])],
+                       env=server.env | {"MONITOR_UNIT": "man-db.service"}, cwd=server.dir, timeout=TIMEOUT, check=True,
+                       capture_output=True)
+        return server.node.start_delay
+
+    need("systemd-analyze")
+    server.replace("systemd-analyze", f'#!/bin/sh\nexec {shutil.which("systemd-analyze")} "$@"\n')
+    server.replace("beat", server.script[1].read_text().replace("/proc/self/cgroup", "cgroup")
+                   .replace("/etc/systemd/system", str(server.dir)))
+    server.script[1] = server.bin / "beat"
+    server.replace("systemctl", r"""#!/bin/sh
+        case $* in
+        *TriggeredBy*man-db.service) echo TriggeredBy=man-db.timer ;;
+        *TriggeredBy*two.service) printf '%s\n' 'TriggeredBy=two.socket "fs\\x2dtrim.timer" soon.timer' ;;
+        *TriggeredBy*cron.service) echo TriggeredBy= ;;
+        *' man-db.timer') printf 'AccuracyUSec=1min\nRandomizedDelayUSec=12h\n' ;;
+        *' fs\x2dtrim.timer') printf 'AccuracyUSec=1h\nRandomizedDelayUSec=1h 40min\nRandomizedOffsetUSec=0\n' ;;
+        *' soon.timer') printf 'AccuracyUSec=1us\nRandomizedDelayUSec=0\n' ;;
+        *) exit 1 ;;
+        esac""")
+    (server.dir / "dump@.timer").write_text("[Timer]\nOnCalendar=weekly\nRandomizedDelaySec=1h\n")
+    assert delay("man-db.service") == delay("quptime-beat-failure@db.service", "on-failure") == "43260"
+    assert delay("two.service") == "9600" and delay("cron.service") == "0"
+    assert delay("dump@main.service") == "3660", "systemd does not answer in its sandbox"
+    assert delay("session-1.scope") is None and delay("unknown.service") is None
+
+    release = hold_retries(server)
+    server.replace("systemctl", (server.bin / "systemctl").read_text().replace("exit 1", "echo KillMode=process"))
+    delay("man-db.service")
+    server.node.start_delay = None
+    release()
+    wait_for("the retries have ended", lambda: not server.waiting())
+    assert server.node.start_delay == "43260"
+
+
 def test_hanging_nodes_share_the_time():
     """Each call of curl uses up its time on a simulated clock."""
     for n_nodes in 1, 3, 9:
@@ -239,7 +307,8 @@ def test_the_copied_script_knows_its_version():
     assert f"version: '{version}'" in (ROOT / "meson.build").read_text()
 
 
-CASES = (each_signal_arrives_once, results_keep_their_order, an_old_result_does_not_pass_for_new,
+CASES = (each_signal_arrives_once, results_keep_their_order, an_old_failure_is_sent_with_its_time,
+         old_failures_are_one_outage, a_result_says_how_late_the_timer_may_be,
          retries_hold_no_lock_or_directory, a_refused_output_loses_no_status, a_stay_fits_its_caller,
          the_end_of_a_service)
 

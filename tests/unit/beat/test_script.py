@@ -45,6 +45,7 @@ class Node(http.server.ThreadingHTTPServer):
             self.server.n_asked += 1
             self.server.answers.wait()
             status = self.server.status_for_text if body and self.server.status_for_text else self.server.status
+            self.server.start_delay = self.headers["Start-Delay"]
             self.server.beats.append((self.path.removeprefix(PATH + "/"), body))
             self.send_response(status)
             self.end_headers()
@@ -57,7 +58,7 @@ class Node(http.server.ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.beats, self.n_asked, self.status, self.answers = [], 0, 200, threading.Event()
-        self.status_for_text = None
+        self.status_for_text = self.start_delay = None
         self.answers.set()
         self.url = f"http://127.0.0.1:{self.server_port}{PATH}"
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
