@@ -162,12 +162,20 @@ static bool is_failure_to_look(const char *text) {
         return g_strv_contains(texts, text);
 }
 
+/* Such as "zpool tank is over 90 % full", from src/beat/zfs.sh. */
+static bool is_full_zpool(const char *text) {
+        return g_pattern_match_simple("zpool * is full", text) ||
+               g_pattern_match_simple("zpool * is over * % full", text);
+}
+
 /* NULL: the finding is that of a custom finder, or about quptime-beat itself. */
 static const char *how_to_investigate(const char *text, bool is_unit, bool is_mount) {
         if (is_unit)
                 return "to read a unit's log, run on the server: journalctl -eu UNIT";
         if (g_str_has_prefix(text, "container "))
                 return "to read a container's log, run on the server: docker logs NAME (or podman)";
+        if (is_full_zpool(text))
+                return "to see what fills a ZFS pool, run on the server: zfs list -ro space NAME";
         if (!is_mount)
                 return NULL;
         if (g_str_has_suffix(text, " full"))
@@ -196,6 +204,8 @@ static const char *how_to_skip(const char *text, bool is_unit_or_mount) {
         if (g_str_has_prefix(text, "container "))
                 return "to stop watching a container, add \"container NAME\" to the "
                        "server's " FINDINGS_IGNORE_FILE;
+        if (is_full_zpool(text))
+                return "to stop watching a pool, add \"zpool NAME\" to the server's " FINDINGS_IGNORE_FILE;
         if (g_str_has_prefix(text, "finder "))
                 return "to stop running a finder, remove it from the server's /etc/quptime-beat/finders";
         if (is_failure_to_look(text))
@@ -304,6 +314,8 @@ static FindingSkip guess_skip(const char *text) {
         if (g_str_has_prefix(text, "container "))
                 return (FindingSkip){ words_through(text, strlen("container ")),
                         "hides every failure of this container" };
+        if (is_full_zpool(text))
+                return (FindingSkip){ mount_point_of(text), "hides the pool, but not its datasets" };
         word = words_through(text, /* offset= */ 0);
         if (matches_any(word, units))
                 return (FindingSkip){ word, "hides every failure of this unit" };

@@ -140,6 +140,8 @@ static void test_ignore_lines(void) {
                 { "/it is over here is over 90 % full", "/it is over here", "whole disk" },
                 { "/bücher has used over 90 % of its inodes", "/bücher", "whole disk" },
                 { "container shop is unhealthy", "container shop", "this container" },
+                { "zpool my tank is over 90 % full", "zpool my tank", "not its datasets" },
+                { "zpool tank is degraded", "zpool", "first word" },
                 { "example.com expires", "example.com", "first word" },
                 { "/a,b is full", NULL, "--test" },
                 { "/* is full", NULL, "--test" },
