@@ -261,6 +261,7 @@ type CheckInfo = {
     certificate_host: string;
     last_beat: Time;
     beat_duration: Duration;
+    start_delay: Duration;
     beat_message: string;
     beat_failed: boolean;
     beat_source: string;

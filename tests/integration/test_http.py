@@ -112,7 +112,7 @@ def test_the_lines_to_paste_for_a_job():
             assert os.stat(path).st_mode & 0o777 == 0o600
             job = os.path.basename(path).removesuffix(".url")
             assert f"OnSuccess=quptime-beat-success@{job}.service" in printed
-            assert f"OnFailure=quptime-beat-failure@{job}.service" in printed and "RandomizedDelaySec=" in printed
+            assert f"OnFailure=quptime-beat-failure@{job}.service" in printed and "start the service" in printed
             wrapper = re.search("quptime-beat run .* -- PROGRAM", printed)[0]
             refused = run(wrapper.replace("-- PROGRAM", "--test"))
             assert refused.returncode == 2 and "run the real job once" in refused.stderr, refused

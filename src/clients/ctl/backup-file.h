@@ -13,11 +13,12 @@
 /* The last report of a job. */
 typedef struct BackupJob {
         char *check; /* ID */
-        usec_t at;
+        usec_t at;   /* 0: only start_delay is known */
         usec_t duration;
         bool failed;
         char *message;
         bool is_server;
+        usec_t start_delay;
 } BackupJob;
 DECLARE_OBJECT(BackupJob, backup_job);
 

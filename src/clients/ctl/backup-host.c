@@ -20,11 +20,13 @@ static BackupJob job_of(const CheckInfo *info) {
 
         /* No beat shows that a job has never run, or hangs. Its outage must continue all the same. */
         if (info->state == CHECK_DOWN && is_unfinished && !info->beat_failed)
-                return (BackupJob){
-                        .check = info->check.id, .at = info->since, .failed = true, .message = info->detail
-                };
+                return (BackupJob){ .check = info->check.id,
+                        .at = info->since,
+                        .failed = true,
+                        .message = info->detail,
+                        .start_delay = info->start_delay };
         return (BackupJob){ info->check.id, info->last_beat, info->beat_duration, info->beat_failed,
-                info->beat_message, check_info_is_server(info) };
+                info->beat_message, check_info_is_server(info), info->start_delay };
 }
 
 /* A restored failure stands until the next beat, because a job may not run again for days. But a server
@@ -41,7 +43,8 @@ ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
         FOREACH (const CheckInfo, info, checks) {
                 const BackupJob job = job_of(info);
 
-                if (info->check.type == CHECK_BEAT && job.at > 0 && !has_findings(&job))
+                if (info->check.type == CHECK_BEAT && (job.at > 0 || job.start_delay > 0) &&
+                                !has_findings(&job))
                         g_ptr_array_add(head->jobs, backup_job_copy(&job));
         }
         return status;
@@ -50,9 +53,11 @@ ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
 /* The job may have reported that run to the old cluster, so calling it overdue could be a false alarm. */
 static bool was_due_since(const BackupJob *job, const Check *check, usec_t created, usec_t now) {
         _cleanup_(calendar_freep) Calendar *calendar = beat_calendar_new(check);
-        const usec_t expected = beat_expected_after(check, calendar, &(Beat){ .number = 1 }, job->at);
+        const Beat last = { .number = 1, .start_delay = job->start_delay };
+        const usec_t expected = beat_expected_after(check, calendar, &last, job->at);
 
-        return !job->failed && expected < now && usec_add(expected, beat_grace(check)) > created;
+        return job->at > 0 && !job->failed && expected < now &&
+               usec_add(expected, beat_allowance(check, &last)) > created;
 }
 
 ExitStatus backup_choose_jobs(
@@ -78,6 +83,9 @@ ExitStatus backup_choose_jobs(
                                 continue;
                         example = check->name;
                         n_due++;
+                        job->at = 0;
+                        if (job->start_delay > 0)
+                                continue;
                 }
                 (void) backup_job_free(g_ptr_array_steal_index(head->jobs, i));
         }
@@ -89,23 +97,34 @@ ExitStatus backup_choose_jobs(
         return status;
 }
 
+static void append_last_run(GString *json, const BackupJob *job) {
+        g_autofree char *at = usec_to_rfc3339(job->at, /* without_fraction= */ false),
+                        *duration = usec_to_duration(job->duration);
+
+        append_field(json, "at", at);
+        if (job->duration > 0)
+                append_field(json, "duration", duration);
+        append_field(json, "fail", job->failed ? "true" : "false");
+        if (job->is_server)
+                append_field(json, "findings", "true");
+        append_field(json, "message", job->message ?: "");
+}
+
 ExitStatus backup_restore_jobs(Context *context, const BackupHead *head) {
         FOREACH (const BackupJob, job, head->jobs) {
-                g_autofree char *at = usec_to_rfc3339(job->at, /* without_fraction= */ false),
-                                *duration = usec_to_duration(job->duration);
+                g_autofree char *start_delay = usec_to_duration(job->start_delay);
                 g_autoptr(GString) json = g_string_new("{");
                 _cleanup_(answer_freep) Answer *answer = NULL;
                 ExitStatus status;
 
                 append_field(json, "id_or_name", job->check);
                 g_string_append(json, ",\"options\":{");
-                append_field(json, "at", at);
-                if (job->duration > 0)
-                        append_field(json, "duration", duration);
-                append_field(json, "fail", job->failed ? "true" : "false");
-                if (job->is_server)
-                        append_field(json, "findings", "true");
-                append_field(json, "message", job->message ?: "");
+                if (job->at > 0)
+                        append_last_run(json, job);
+                else
+                        append_field(json, "log", "true");
+                if (job->start_delay > 0)
+                        append_field(json, "start_delay", start_delay);
                 status = daemon_call(context, "Beat", g_string_append(json, "}}")->str, &answer);
                 if (status != STATUS_DONE)
                         return status;

@@ -9,8 +9,8 @@
 
 #define CRON_FIELDS 5U
 #define TIMER_ADVICE                                                                                        \
-        "A timer may start hours late on purpose. Add its RandomizedDelaySec= and AccuracySec= to the "     \
-        "check's grace time, or a healthy job gets DOWN. \"systemctl cat JOB.timer\" shows them."
+        "Then start the service once. From its first beat, the nodes learn how late the timer may start "   \
+        "it, and add that to the grace time."
 
 static const Field job_lines_fields[] = {
         FIELD(JobLines, curl_command, FIELD_STRING),

@@ -235,6 +235,8 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         g_string_append(json, ",\"http\":true");
         if (path->known_nodes > 0)
                 g_string_append_printf(json, ",\"known_nodes\":%" PRIu64, path->known_nodes);
+        if (path->states_start_delay)
+                g_string_append_printf(json, ",\"start_delay\":\"%" PRIu64 "s\"", path->start_delay);
         if (path->findings && path->fail)
                 append_all_findings(json, text);
         if (path->run) {

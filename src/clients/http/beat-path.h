@@ -19,8 +19,10 @@ typedef struct BeatPath {
         bool is_stated;       /* the URL says what happened, so the body does not */
         int64_t exit_status;  /* 0: none, or success */
         uint64_t known_nodes; /* Beat.known_nodes */
-        const char *message;  /* of the query; borrowed, and may be NULL */
-        const char *run;      /* likewise */
+        uint64_t start_delay; /* Beat.start_delay, in seconds */
+        bool states_start_delay;
+        const char *message; /* of the query; borrowed, and may be NULL */
+        const char *run;     /* likewise */
 } BeatPath;
 void beat_path_done(BeatPath *path);
 

@@ -23,6 +23,7 @@
 #include "config/validate.h"
 #include "loop/journal.h"
 #include "model/findings.h"
+#include "model/level.h"
 #include "wire/codec.h"
 
 #define ENABLED_JSON "{\"disabled\":false}"
@@ -263,6 +264,7 @@ typedef struct BeatOptions {
         char *run;
         usec_t at; /* of a beat from a backup */
         usec_t duration;
+        char *start_delay; /* a text, because 0 differs from none */
 } BeatOptions;
 DECLARE_OBJECT(BeatOptions, beat_options);
 
@@ -279,13 +281,20 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
         FIELD(BeatOptions, at, FIELD_TIME),
         FIELD(BeatOptions, duration, FIELD_DURATION),
+        FIELD(BeatOptions, start_delay, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType beat_options_type = OBJECT_TYPE(BeatOptions, "beat", beat_options_fields);
+
+/* Until the level has risen, the master would refuse the whole beat. */
+static void state_start_delay(Beat *beat, const ChangeArguments *a, const BeatOptions *options) {
+        if (options->start_delay && value_level(snapshot_value(a->connection->bus->snapshot)) >= LEVEL_2_1)
+                beat->states_start_delay = usec_from_duration(options->start_delay, &beat->start_delay) >= 0;
+}
 
 static int read_past_beat(const ChangeArguments *a, const Check *check, const BeatOptions *options,
                 Change **ret, sd_bus_error *reterr) {
         const usec_t now = manager_time(a->connection->bus->manager), at = MIN(options->at, now - 1);
-        const Beat beat = {
+        Beat beat = {
                 .check_id = check->id,
                 .at = at,
                 .delay = now - at,
@@ -298,12 +307,28 @@ static int read_past_beat(const ChangeArguments *a, const Check *check, const Be
         if (at == 0 || a->token || options->start || options->log)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
                                 "A past beat needs at, and cannot be combined with a token, start or log.");
+        state_start_delay(&beat, a, options);
         *ret = new_change(a, CHANGE_BEAT);
         (*ret)->body = codec_encode_text(&beat_type, &beat);
         return 0;
 }
 
-static char *encode_beat(const Check *check, const BeatOptions *options, usec_t now) {
+/* A message is no beat. But it can state the delay, as a restore does for a job whose last beat is too old.
+ * As with a past beat, Beat.delay keeps the change from being merged with the job's own reports. */
+static Change *change_of_log(const ChangeArguments *a, const Check *check, const BeatOptions *options) {
+        Beat beat = { .check_id = check->id, .delay = 1 };
+        Change *change;
+
+        state_start_delay(&beat, a, options);
+        if (!beat.states_start_delay || a->token)
+                return nullptr;
+        change = new_change(a, CHANGE_BEAT);
+        change->body = codec_encode_text(&beat_type, &beat);
+        return change;
+}
+
+static char *encode_beat(
+                const ChangeArguments *a, const Check *check, const BeatOptions *options, usec_t now) {
         _cleanup_(beat_freep) Beat *beat = beat_copy(&(Beat){
                         .check_id = check->id,
                         .at = options->start ? 0 : now,
@@ -317,6 +342,7 @@ static char *encode_beat(const Check *check, const BeatOptions *options, usec_t 
                         .ended_run = options->start ? NULL : options->run,
         });
 
+        state_start_delay(beat, a, options);
         if (options->findings)
                 beat_set_findings(beat, text_is_set(options->all_findings) ? options->all_findings
                                                                            : options->message);
@@ -344,6 +370,8 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         if (codec_decode_as(&beat_options_type, a->json, strlen(a->json), CODEC_PEOPLE, (void **) &options,
                             &text) < 0)
                 return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+        if (options->start_delay && usec_from_duration(options->start_delay, &(usec_t){ 0 }) < 0)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "start_delay is not a duration.");
         if (options->at > 0 || options->duration > 0)
                 return read_past_beat(a, check, options, ret, reterr);
         if (options->start && (options->fail || text_is_set(options->message)))
@@ -359,11 +387,11 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         if (options->log) {
                 /* At a higher priority, a job could use up the journal's rate limit for the daemon. */
                 journal_debug("The job of check %s logged: %s", check->name, options->message ?: "");
-                *ret = NULL;
+                *ret = change_of_log(a, check, options);
                 return 0;
         }
 
         *ret = new_change(a, CHANGE_BEAT);
-        (*ret)->body = encode_beat(check, options, now);
+        (*ret)->body = encode_beat(a, check, options, now);
         return 0;
 }

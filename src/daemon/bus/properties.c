@@ -89,6 +89,7 @@ static void show_beat(CheckInfo *info, const Beat *beat) {
                 return;
         info->last_beat = beat->number > 0 ? beat->at : 0;
         info->beat_duration = beat->duration;
+        info->start_delay = beat->start_delay;
         info->beat_message = text_clean(beat->message, SIZE_MAX);
         info->beat_source = g_strdup(beat_source(beat));
         info->beat_failed = beat->failed;

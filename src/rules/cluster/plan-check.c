@@ -53,6 +53,24 @@ static void follow_reach(Plan *plan, const char *id, const Check *before, const 
                 delta_delete(plan->delta, RECORD_REACH, id);
 }
 
+/* A disabled check forgets its beats. But the job's timer may delay the first run after it is enabled. */
+static void follow_job(Plan *plan, const char *id, const Check *before, const Check *after) {
+        const Beat *last = value_object(plan->value, RECORD_BEAT, id);
+        const usec_t start_delay = last ? last->start_delay : 0;
+        const Beat none = {
+                .check_id = (char *) id, .at = plan->change->asked_at, .start_delay = start_delay
+        };
+        const bool is_job = after && after->type == CHECK_BEAT;
+        const bool is_watched = is_job && !after->disabled, was_watched = before && !before->disabled;
+
+        if (is_watched && was_watched && last)
+                reschedule(plan, before, after);
+        else if (is_watched || (is_job && start_delay > 0))
+                delta_put_object(plan->delta, RECORD_BEAT, beat_copy(&none));
+        else if (last)
+                delta_delete(plan->delta, RECORD_BEAT, id);
+}
+
 /* after: NULL if the check is removed */
 static void follow_check(Plan *plan, const char *id, const Check *after) {
         const Check *before = value_object(plan->value, RECORD_CHECK, id);
@@ -65,15 +83,7 @@ static void follow_check(Plan *plan, const char *id, const Check *after) {
 
         follow_reach(plan, id, before, is_watched ? after : NULL);
 
-        if (!is_watched && value_find(plan->value, RECORD_BEAT, id))
-                delta_delete(plan->delta, RECORD_BEAT, id);
-        if (!is_watched || after->type != CHECK_BEAT)
-                return;
-        if (before && value_find(plan->value, RECORD_BEAT, id))
-                reschedule(plan, before, after);
-        else if (!value_find(plan->value, RECORD_BEAT, id))
-                delta_put_object(plan->delta, RECORD_BEAT,
-                                beat_copy(&(Beat){ .check_id = after->id, .at = plan->change->asked_at }));
+        follow_job(plan, id, before, after);
 }
 
 void plan_follow_checks(Plan *plan) {
@@ -194,6 +204,8 @@ static void apply_report(Beat *beat, const Beat *report) {
 
         if (report->at == beat->at && beat->number > 0)
                 return; /* a repeat */
+        if (report->states_start_delay)
+                beat->start_delay = MIN(report->start_delay, BEAT_START_DELAY_MAX_USEC);
         if (starts && report->started_at <= report->at)
                 start_run(beat, report);
         if (is_new(beat, report, report->at))

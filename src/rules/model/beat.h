@@ -12,9 +12,12 @@
 #define BEAT_MESSAGE_MAX_BYTES 400 /* fits into a detail */
 #define BEAT_REASON_MAX_BYTES 170  /* of it in a vote, to fit into one line of a notification */
 #define BEAT_RUN_MAX_BYTES 64
+#define BEAT_START_DELAY_MAX_USEC (31 * USEC_PER_DAY)
 
 /* In a request: how many nodes its sender would try. */
 #define BEAT_HEADER_KNOWN_NODES "Known-Nodes"
+/* In a request: Beat.start_delay, in seconds. */
+#define BEAT_HEADER_START_DELAY "Start-Delay"
 
 #define BEAT_SOURCE_SERVER "server"
 #define BEAT_SOURCE_JOB "job"
@@ -52,6 +55,9 @@ typedef struct Beat {
         usec_t unheard_from;  /* since then, no live node takes beats over HTTP; 0: one does */
         /* Of the findings that went away during an incident: model/finding-returns.h. */
         char *gone_at, *gone_after;
+        /* How late the job may start on purpose, as with RandomizedDelaySec= of a systemd timer. */
+        usec_t start_delay;
+        bool states_start_delay; /* in a change; otherwise the record keeps its value */
 } Beat;
 DECLARE_OBJECT(Beat, beat);
 
@@ -73,7 +79,10 @@ void beat_set_finding_list(Beat *beat, const GPtrArray *list);
 /* The effective one. The default is a twelfth of the shortest time between two runs, within the limits
  * above: 5 minutes for an hourly job, 2 hours for a daily one. Slow if that needs the schedule. */
 usec_t beat_grace(const Check *check);
-/* The same, but at most BEAT_GRACE_DEFAULT_MIN_USEC. It limits how early a beat may be, and is fast. */
+/* How late the beat after `last` may be. For example, a daily job has 2 hours of grace. If its timer may
+ * start it 12 hours late, the beat that is due at midnight is overdue at 14:00. last may be NULL. */
+usec_t beat_allowance(const Check *check, const Beat *last);
+/* The grace time, but at most BEAT_GRACE_DEFAULT_MIN_USEC. It limits how early a beat may be. Fast. */
 usec_t beat_grace_for_early(const Check *check);
 /* The caller frees it. NULL: the check has no schedule, or this host lacks its time zone. */
 Calendar *beat_calendar_new(const Check *check);

@@ -63,6 +63,7 @@ typedef struct CheckInfo {
         char *certificate_host;     /* that serves it after a redirect; empty: the target does */
         usec_t last_beat;
         usec_t beat_duration; /* of the run that ended with it */
+        usec_t start_delay;   /* Beat.start_delay */
         char *beat_message;
         bool beat_failed;
         char *beat_source; /* beat_source() */
@@ -174,6 +175,7 @@ DECLARE_OBJECT(NodeInfo, node_info);
                         FIELD(CheckInfo, certificate_host, FIELD_STRING),                                   \
                         FIELD(CheckInfo, last_beat, FIELD_TIME),                                            \
                         FIELD(CheckInfo, beat_duration, FIELD_DURATION),                                    \
+                        FIELD(CheckInfo, start_delay, FIELD_DURATION),                                      \
                         FIELD(CheckInfo, beat_message, FIELD_STRING),                                       \
                         FIELD(CheckInfo, beat_failed, FIELD_BOOL),                                          \
                         FIELD(CheckInfo, beat_source, FIELD_STRING),                                        \
