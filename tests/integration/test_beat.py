@@ -3,10 +3,11 @@
 
 import datetime
 import json
+import os
 
 import harness
 from harness import Cluster, wait_for
-from test_http import assert_metric
+from test_http import HTTP, assert_metric, get, served
 
 TOKEN = "6f1d0c52a7e94b38a0c4d2e9"
 
@@ -127,6 +128,33 @@ def test_a_brief_failure_keeps_its_reason():
         node.quctl("beat", "backup")
         down = wait_for("the DOWN", lambda: receiver.requests)[0][2]
         assert (down["event"], down.get("detail")) == ("down", "the job failed: disk full"), down
+
+
+def test_the_delay_of_a_timer_is_kept():
+    """Also by a restore, whether the job's last beat is restored or too old."""
+    def delays(node):
+        return {row["name"]: row["start_delay"] for row in json.loads(node.quctl("--json=short", "check", "list").stdout)
+                if row["type"] == "beat"}
+
+    if not os.path.exists(HTTP):
+        return "needs the package libsoup-3.0-dev"
+    with Cluster(1) as cluster, Cluster(1) as other, served(node := cluster.up().nodes[0], public=True) as root:
+        for name, every in ("backup", "1d"), ("often", "1s"):
+            node.quctl("check", "add", "beat", name, "--every", every, "--token-file", "-", input=TOKEN)
+            for value in "43260", "soon":
+                assert get(f"{root}/beat/{name}/{TOKEN}/0", headers={"Start-Delay": value})[0] == 200
+        node.quctl("beat", "backup")
+        assert delays(node) == {"backup": "12h1m0s", "often": "12h1m0s"}
+        assert "grace 14h" in node.quctl("why", "backup", check=False).stdout
+
+        node.quctl("backup", cluster.base / "backup")
+        assert get(f"{root}/beat/backup/{TOKEN}/0", headers={"Start-Delay": "0"})[0] == 200
+        assert delays(node)["backup"] == "0s"
+        node.kill()
+        restored = other.up().nodes[0].quctl("restore", "--yes", cluster.base / "backup")
+        assert "waits for its next beat" in restored.stderr and shown(other.nodes[0])["last_beat"]
+        assert delays(other.nodes[0]) == {"backup": "12h1m0s", "often": "12h1m0s"}
+    return None
 
 
 if __name__ == "__main__":

@@ -75,8 +75,8 @@ static void fill_beat(Explanation *e, const ExplanationSources *from) {
 
         e->every = from->check->every;
         e->schedule = g_strdup(from->check->schedule);
-        e->grace = beat_grace(from->check);
-        if (!beat)
+        e->grace = beat_allowance(from->check, beat);
+        if (!beat || from->check->disabled)
                 return;
         e->last_beat = beat->number > 0 ? beat->at : 0;
         e->beat_duration = beat->duration;

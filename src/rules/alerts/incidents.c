@@ -444,7 +444,7 @@ static bool awaits_first_beat(const Value *before, const Value *after, const Che
         if (!beat || beat->number > 0 || !old || !check_probes_differently(old, check))
                 return false;
         calendar = beat_calendar_new(check);
-        return now <= usec_add(beat_expected(check, calendar, beat->at), beat_grace(check));
+        return now <= usec_add(beat_expected(check, calendar, beat->at), beat_allowance(check, beat));
 }
 
 /* The mark says nothing about a new target. The next pass closes its incident. */

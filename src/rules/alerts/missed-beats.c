@@ -64,7 +64,7 @@ static bool was_missed_in(const Holds *holds, const Period *period, const Check 
 
         if (expected >= period->end || period->end <= period->start)
                 return false;
-        if (usec_add(expected, beat_grace(check)) >= period->start &&
+        if (usec_add(expected, beat_allowance(check, beat)) >= period->start &&
                         !was_down_before(holds->value, beat, period->start))
                 return true;
         /* The beat was overdue before this period. If its outage has no time down, all of it was planned or
@@ -114,7 +114,7 @@ static usec_t early_margin(const Check *check) {
 
 /* When the beat is missing, either after its grace time or after the longest run. */
 static usec_t deadline_of(const Check *check, const Beat *beat, usec_t expected) {
-        const usec_t overdue = usec_add(expected, beat_grace(check));
+        const usec_t overdue = usec_add(expected, beat_allowance(check, beat));
 
         if (beat->started_at == 0 || check->max_runtime == 0)
                 return overdue;
@@ -220,7 +220,7 @@ static usec_t expected_at_last(const Check *check, const Beat *beat, usec_t now)
 }
 
 usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now) {
-        return usec_add(expected_at_last(check, beat, now), beat_grace(check));
+        return usec_add(expected_at_last(check, beat, now), beat_allowance(check, beat));
 }
 
 /* ---- no node takes beats over HTTP ---- */
@@ -234,7 +234,7 @@ static bool may_be_reporting(Holds *holds, const Check *check, const Beat *beat)
         expected = expected_at_last(check, beat, holds->now);
         /* An earlier absence may have cost the end of a run. */
         if (is_excused(beat) && beat->started_at < beat->absent_until)
-                return holds->now <= usec_add(expected, beat_grace(check));
+                return holds->now <= usec_add(expected, beat_allowance(check, beat));
         return !holds_wait_until(holds, earliest_of(check, beat, expected)) &&
                holds->now <= deadline_of(check, beat, expected);
 }
@@ -311,8 +311,10 @@ bool missed_beat_is_unknown(Holds *holds, const Check *check) {
 
         calendar = beat_calendar_new(check);
         next = missed_beat_next_chance(check, calendar, beat, holds->now);
-        return next > 0 && holds_wait_until(holds, usec_add(next, beat_grace(check) + check_interval(check) +
-                                                                                   VOTES_FOLLOW_USEC));
+        if (next == 0)
+                return false;
+        next = usec_add(next, beat_allowance(check, beat));
+        return holds_wait_until(holds, usec_add(next, check_interval(check) + VOTES_FOLLOW_USEC));
 }
 
 static bool node_is_in_maintenance(Holds *holds, const char *node_id) {

@@ -32,7 +32,7 @@ typedef struct Report {
 typedef struct BeatWatch {
         Record *check;
         Calendar *calendar;
-        usec_t grace;
+        usec_t grace; /* beat_grace(), which is slow */
 
         Beat *last;           /* committed */
         usec_t seen_at;       /* CLOCK_BOOTTIME when this node learned of the last beat */
@@ -116,6 +116,10 @@ static void merge_end(Beat *earlier, Beat *beat) {
         }
         if (earlier->at > 0 && g_strcmp0(earlier->ended_run, beat->ended_run) != 0 && beat->started_at == 0)
                 g_clear_pointer(&beat->ended_run, g_free); /* either may be the run that is open */
+        if (!beat->states_start_delay) {
+                beat->start_delay = earlier->start_delay;
+                beat->states_start_delay = earlier->states_start_delay;
+        }
         beat->replaced_at = earlier->failed ? earlier->at : earlier->replaced_at;
         beat->replaced_message =
                         earlier->failed ? beat_failure_text(earlier) : TAKE_PTR(earlier->replaced_message);
@@ -298,6 +302,14 @@ static void drop_watch(Core *core, const char *check_id) {
 
 /* ---- votes ---- */
 
+static usec_t allowance_of(const BeatWatch *watch) { /* as beat_allowance() */
+        return usec_add(watch->grace, watch->last->start_delay);
+}
+
+static bool is_overdue(const BeatWatch *watch, usec_t expected, Instant now) {
+        return now.realtime > usec_add(expected, allowance_of(watch));
+}
+
 /* When the last beat was, by the cluster's clock. */
 static usec_t last_beat_at(const BeatWatch *watch, Instant now) {
         usec_t latest = usec_sub(now.realtime, usec_add(now.boottime - watch->seen_at, watch->last->delay));
@@ -383,7 +395,7 @@ static void vote_overdue(const Core *core, const BeatWatch *watch, Instant now, 
         vote_missing(core, watch->last, now, expected,
                         (Reason){ .kind = is_running ? REASON_JOB_UNFINISHED : late,
                                         .subject = run,
-                                        .limit = run ? 0 : check->every + watch->grace },
+                                        .limit = run ? 0 : check->every + allowance_of(watch) },
                         observation);
 }
 
@@ -455,7 +467,7 @@ static void judge_missing(const Core *core, const BeatWatch *watch, Instant now,
                 return vote_missing(core, beat, now, beat->started_at,
                                 (Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime },
                                 observation);
-        if (chance > 0 && now.realtime <= usec_add(last_chance, watch->grace))
+        if (chance > 0 && !is_overdue(watch, last_chance, now))
                 return vote_unknown(beat, observation);
         vote_overdue(core, watch, now, last_chance, observation);
 }
@@ -469,7 +481,7 @@ static void judge(const Core *core, const BeatWatch *watch, Instant now, usec_t 
                 Observation *observation) {
         const Beat *beat = watch->last;
         usec_t expected = next_beat_at(watch, now);
-        const bool is_missing = runs_too_long(watch, now) || now.realtime > usec_add(expected, watch->grace);
+        const bool is_missing = runs_too_long(watch, now) || is_overdue(watch, expected, now);
         const bool shows_replaced = watch->owes_failure &&
                                     usec_distance(now.realtime, beat->replaced_at) < REPLACED_USEC;
         _cleanup_(reason_freep) Reason *outage = missed_beat_outage(core->value, beat);
@@ -545,7 +557,9 @@ static usec_t time_for_first_beat(const BeatWatch *watch, Instant now) {
         if (watch->last->number > 0)
                 return 0;
         expected = next_beat_at(watch, now);
-        return expected == USEC_INFINITY ? 0 : usec_sub(usec_add(expected, watch->grace), now.realtime);
+        if (expected == USEC_INFINITY)
+                return 0;
+        return usec_sub(usec_add(expected, allowance_of(watch)), now.realtime);
 }
 
 /* The votes cannot tell the master that, because it need not be a voter of the check. */
@@ -580,8 +594,8 @@ static void await_deadline(Beats *beats, Instant now, BeatWatch *watch) {
         const usec_t chance = missed_beat_next_chance(check, watch->calendar, watch->last, now.realtime);
         const bool limits_run = check->max_runtime > 0 && watch->last->started_at > 0;
         const usec_t rests[] = {
-                usec_sub(usec_add(next_beat_at(watch, now), watch->grace), now.realtime),
-                usec_sub(usec_add(chance, watch->grace), now.realtime),
+                usec_sub(usec_add(next_beat_at(watch, now), allowance_of(watch)), now.realtime),
+                usec_sub(usec_add(chance, allowance_of(watch)), now.realtime),
                 limits_run ? usec_sub(check->max_runtime, running_for(watch, now)) : 0,
                 may_test_uplink ? usec_sub(overdue_at(watch, now), now.realtime) : 0,
         };

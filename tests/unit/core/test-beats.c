@@ -540,6 +540,53 @@ static void test_default_grace(void) {
         }
 }
 
+static void report_with_delay(usec_t start_delay) {
+        const Beat beat = { .check_id = (char *) "job",
+                .at = instant(nodes + 1).realtime,
+                .start_delay = start_delay,
+                .states_start_delay = true };
+        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+
+        submit(nodes + 1, CHANGE_BEAT, body);
+}
+
+/* Like man-db.timer, which may start half a period late, but with minutes for its hours. */
+static void test_start_delay(void) {
+        begin("\"schedule\":\"*:0/20\"");
+        report(1, SUCCESS);
+        assert_after(26 * 60, CHECK_DOWN); /* a run at 12:30 comes too late */
+        report_with_delay(10 * USEC_PER_MINUTE);
+        assert_after(28 * 60, CHECK_UP); /* 12:54 */
+        report(1, SUCCESS);              /* a beat by hand keeps the delay */
+        assert_after(5, CHECK_UP);
+        restart_after(0);
+        assert_after(20 * 60, CHECK_UP);
+        assert_after(60, CHECK_DOWN); /* the run of 13:00 is missing at 13:15 */
+        finish();
+}
+
+static void test_start_delay_outlasts_a_pause(void) {
+        begin(EVERY);
+        report_with_delay(100 * SEC);
+        assert_after(5, CHECK_UP);
+        submit(nodes, CHANGE_EDIT, "{\"disabled\":true}");
+        play(300 * SEC);
+        g_assert_cmpint(status()->state, !=, CHECK_DOWN);
+        submit(nodes, CHANGE_EDIT, "{\"disabled\":false}");
+        play(215 * SEC);
+        g_assert_cmpint(status()->state, !=, CHECK_DOWN);
+        assert_after(20, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==, "no beat within 3m40s");
+
+        report_with_delay(0); /* the job has moved to cron */
+        assert_after(115, CHECK_UP);
+        assert_after(20, CHECK_DOWN);
+        report_with_delay(365 * USEC_PER_DAY);
+        assert_after(5, CHECK_UP);
+        g_assert_cmpuint(committed()->start_delay, ==, BEAT_START_DELAY_MAX_USEC);
+        finish();
+}
+
 static void test_only_a_beat_ends_an_outage(void) {
         static const char *const edits[] = { "{\"grace\":\"1h\"}", "{\"every\":\"1d\",\"grace\":\"0s\"}",
                 "{\"every\":\"0s\",\"schedule\":\"13:00 UTC\"}" };
@@ -612,6 +659,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/disabled-and-removed", test_disabled_and_removed);
         g_test_add_func("/core/beats/corrected", test_corrected);
         g_test_add_func("/core/beats/default-grace", test_default_grace);
+        g_test_add_func("/core/beats/start-delay", test_start_delay);
+        g_test_add_func("/core/beats/start-delay-outlasts-a-pause", test_start_delay_outlasts_a_pause);
         g_test_add_func("/core/beats/only-a-beat-ends-an-outage", test_only_a_beat_ends_an_outage);
         g_test_add_func("/core/beats/longer-max-runtime", test_longer_max_runtime);
         g_test_add_func("/core/beats/lies", test_lies);
