@@ -22,6 +22,7 @@ from messages import records_in  # noqa: E402
 from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from test_beat_tls import serving  # noqa: E402
+from test_http import get, served  # noqa: E402
 from tour import output, stored_level, younger_offers  # noqa: E402
 
 FORMATS = [HERE / f"format{n}" for n in range(13)]
@@ -267,6 +268,10 @@ def test_the_cluster_of_format_12_at_level_11():
         TcpTarget(port=port_of(release / "first", "told")).start()
         wait_for("RECOVERED", lambda: sent(smtp, "told"))
         assert sent(smtp, "told") == ["RECOVERED told"] and stored_level(master) == 12
+        with served(master, public=True) as root:  # the delay of a timer must wait for the next level
+            url = master.quctl("check", "urls", "dump").stdout.split()[-1]
+            assert get(f"{root}{url[url.index('/beat/'):]}/0", headers={"Start-Delay": "60"})[0] == 200
+        assert json.loads(master.quctl("--json=short", "check", "list", "dump").stdout)[0]["start_delay"] == "0s"
 
         dead, = {peer["node_id"] for peer in master.status()["peers"]} - {node.node_id for node in cluster.nodes}
         master.quctl("node", "remove", dead, "--yes")
