@@ -13,6 +13,7 @@
 #include <systemd/sd-daemon.h>
 
 #include "api/container.h"
+#include "api/hang-watch.h"
 #include "base/names.h"
 #include "http/listener.h"
 #include "http/server.h"
@@ -184,10 +185,29 @@ static int start_server(const GArray *listeners, Server **ret) {
         return EXIT_SUCCESS;
 }
 
+static gboolean on_alive(gpointer watch) {
+        hang_watch_feed(watch);
+        return G_SOURCE_CONTINUE;
+}
+
+/* The high priority keeps a flood of requests from looking like a hang. */
+static int watch_for_hang(HangWatch **ret) {
+        const int r = hang_watch_new(HANG_WATCH_STEP_USEC, ret);
+
+        if (r < 0) {
+                (void) fprintf(stderr, "error: Cannot start a thread: %s.\n", g_strerror(-r));
+                return EXIT_FAILURE;
+        }
+        (void) g_timeout_add_full(G_PRIORITY_HIGH, (unsigned) (HANG_WATCH_STEP_USEC / USEC_PER_MSEC),
+                        on_alive, *ret, /* notify= */ nullptr);
+        return EXIT_SUCCESS;
+}
+
 int main(int argc, char *argv[]) {
         g_autoptr(GArray) listeners = g_array_new(FALSE, FALSE, sizeof(Listener));
         g_autoptr(GMainLoop) loop = NULL;
         _cleanup_(server_freep) Server *server = NULL;
+        _cleanup_(hang_watch_freep) HangWatch *watch = nullptr;
         int code;
 
         if (!parse(argc, argv, listeners, &code))
@@ -196,6 +216,8 @@ int main(int argc, char *argv[]) {
         code = take_sockets(listeners);
         if (code == EXIT_SUCCESS)
                 code = start_server(listeners, &server);
+        if (code == EXIT_SUCCESS && is_in_container())
+                code = watch_for_hang(&watch);
         if (code != EXIT_SUCCESS)
                 return code;
 

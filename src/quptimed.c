@@ -27,6 +27,7 @@
 #include "loop/journal.h"
 #include "loop/loop.h"
 #include "loop/timing.h"
+#include "loop/watchdog.h"
 #include "manager/manager.h"
 #include "manager/rebuild.h"
 #include "manager/stopped-member.h"
@@ -192,18 +193,6 @@ static int watch_hangup(Loop *loop, Manager *manager) {
         return MIN(r, 0);
 }
 
-static void on_alive(void *userdata) {
-        (void) sd_notify(0, "WATCHDOG=1");
-}
-
-static int start_watchdog(Loop *loop) {
-        uint64_t usec = 0;
-        int r;
-
-        r = sd_watchdog_enabled(/* unset_environment= */ true, &usec);
-        return r > 0 ? loop_watch(loop, MAX(usec / 3, 1U), on_alive, NULL) : r;
-}
-
 static int watch_signals(Loop *loop) {
         sigset_t set;
         int r;
@@ -288,6 +277,7 @@ static int run(const Arguments *arguments) {
         _cleanup_(paths_freep) Paths *paths = NULL;
         _cleanup_(manager_freep) Manager *manager = NULL;
         _cleanup_(bus_freep) Bus *bus = NULL;
+        _cleanup_(watchdog_freep) Watchdog *watchdog = nullptr;
         g_autofree char *error = NULL;
         const char *level = g_getenv(ENV_LOG_LEVEL);
         int peer_fds[PEER_FDS_MAX], control_fd = -1, r;
@@ -331,7 +321,7 @@ static int run(const Arguments *arguments) {
                 return refuse_files(paths, error, r);
         r = watch_hangup(loop, manager);
         if (r >= 0)
-                r = start_watchdog(loop);
+                r = watchdog_new(loop, &watchdog);
         if (r < 0)
                 return refuse(NULL, r);
 

@@ -4,6 +4,7 @@ room_sources = files(
         'answer.c',
         'container.c',
         'form-fields.c',
+        'hang-watch.c',
         'history.c',
         'json.c',
         'measurements.c',

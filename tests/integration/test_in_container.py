@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A node as compose.yaml runs it, and that file. These cases need no container engine."""
 
+import contextlib
 import json
 import os
 import pathlib
 import re
+import signal
 import socket
 import subprocess
+import time
 
 import yaml
 
@@ -42,6 +45,36 @@ def test_no_command_gives_advice_for_a_host() -> None:
         findings = {row["name"]: row for row in json.loads(new.quctl("--json=short", "doctor", check=False).stdout)}
         assert findings["journal"]["verdict"] == "ok", findings
         assert findings["beats"]["remedy"] == "start the container quptime-web", findings
+
+
+def test_a_daemon_ends_if_it_hangs_but_not_after_a_pause() -> None:
+    """The engine no longer reads the log, so the loop hangs in its next write."""
+    step = 0.5 * harness.PATIENCE
+    with Cluster(0) as cluster:
+        node, = cluster.nodes = [ContainedNode(cluster.base, "alpha", timing=f"hang-step={step * 1000:.0f}ms")]
+        log, node.log = node.log, cluster.base / "pipe"
+        os.mkfifo(node.log)
+        pipe = os.open(node.log, os.O_RDWR | os.O_NONBLOCK)
+        cluster.cleanup.callback(os.close, pipe)
+        try:
+            node.start()
+        finally:
+            node.log = log
+            log.touch()
+        node.init()
+        findings = {row["name"]: row for row in json.loads(node.quctl("--json=short", "doctor", check=False).stdout)}
+        assert findings["watchdog"]["detail"] == "the daemon ends if it hangs", findings["watchdog"]
+
+        node.process.send_signal(signal.SIGSTOP)
+        time.sleep(8 * step)
+        node.process.send_signal(signal.SIGCONT)
+        node.quctl("check", "add", "beat", "job", "--every", "1h")
+        with contextlib.suppress(BlockingIOError):
+            while True:
+                os.write(pipe, b"\n")
+        node.quctl("check", "remove", "job", check=False)
+        assert node.process.wait(harness.HANG_SECONDS) == 1
+        node.start()
 
 
 def is_admitted(path: pathlib.Path, uid: int, login: str) -> bool:

@@ -231,7 +231,9 @@ static void check_watchdog(const LocalNode *local, GPtrArray *findings) {
         usec_t every = loop_watched(local->loop);
         g_autofree char *text = every > 0 ? usec_to_duration(every) : NULL;
 
-        if (every > 0)
+        if (every > 0 && is_in_container())
+                finding_add(findings, "watchdog", GRADE_OK, NULL, "the daemon ends if it hangs");
+        else if (every > 0)
                 finding_add(findings, "watchdog", GRADE_OK, NULL, "systemd is notified every %s", text);
         else if (g_getenv("NOTIFY_SOCKET"))
                 finding_add(findings, "watchdog", GRADE_WARN, "set WatchdogSec=20s in quptime.service",

@@ -5,4 +5,5 @@ room_sources = files(
         'socket-activation.c',
         'timer.c',
         'timing.c',
+        'watchdog.c',
 )

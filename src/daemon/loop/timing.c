@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <glib.h>
 
+#include "api/hang-watch.h"
 #include "core/target-plan.h"
 #include "store/error.h"
 
@@ -38,6 +39,7 @@ static const struct {
         { "heartbeat-url", &current.rules.heartbeat_url },
         { "invite", &current.cluster.join },
         { "node-token", &current.node_token },
+        { "hang-step", &current.hang_step },
 };
 
 const Timing *timing(void) {
@@ -46,6 +48,7 @@ const Timing *timing(void) {
                         .master_target = MASTER_TARGET_DELAY_USEC,
                         .reports = USEC_PER_MINUTE,
                         .node_token = USEC_PER_HOUR,
+                        .hang_step = HANG_WATCH_STEP_USEC,
                         .new_election = ELECTION_NEW_USEC,
                         .cluster = CLUSTER_TIMING_DEFAULT,
                         .verdict = verdict_timing_default,

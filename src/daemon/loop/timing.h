@@ -15,6 +15,7 @@ typedef struct Timing {
         usec_t master_target;
         usec_t reports;      /* between two looks for reports that are due */
         usec_t node_token;   /* how long the token of a new node is valid */
+        usec_t hang_step;    /* of api/hang-watch.h */
         usec_t new_election; /* what a new cluster stores; 0 if "election" is given */
 } Timing;
 

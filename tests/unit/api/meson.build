@@ -2,6 +2,7 @@
 unit_tests += [
         ['api-paths', files('test-paths.c'), ctl_dep],
         ['api-form-fields', files('test-form-fields.c'), ctl_dep],
+        ['api-hang-watch', files('test-hang-watch.c'), ctl_dep],
         ['api-json', files('test-json.c'), ctl_dep],
         ['api-rows', files('test-rows.c'), ctl_dep],
 ]
