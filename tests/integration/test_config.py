@@ -243,7 +243,7 @@ def test_adopt():
 
         for typo in (BACKUP.replace("checks:", "cheks:"), "checks: [{name: db, type: tcp, target: 'db:1', intervall: 5s}]"):
             document.write_text(typo)
-            refused(node, 1, "no such field; did you mean", "config", "apply", "--adopt", document)
+            refused(node, 1, '"; did you mean', "config", "apply", "--adopt", document)
 
         # its own file has marks, not secrets
         document.write_text(shown(node))

@@ -68,9 +68,10 @@ MAIL = "alerts: [{name: ops, type: smtp, disabled: true, smtp_from: a@b.test, sm
 LOGIN = "smtp_user: u, smtp_password: hunter3"
 
 
-def test_a_login_to_another_host_requires_starttls():
+def test_mail_to_another_host_requires_starttls():
     with repository() as r:
-        for rest, expected in (("b.test", None), (f"b.test, {LOGIN}", True), (f"127.0.0.1, {LOGIN}", False),
+        for rest, expected in (("localhost", None), ("b.test", True), (f"b.test, {LOGIN}", True),
+                               (f"127.0.0.1, {LOGIN}", False),
                                (f"b.test, {LOGIN}, smtp_starttls: null", True),
                                (f"b.test, {LOGIN}, smtp_starttls: false", False)):
             r.write("mail.yaml", MAIL % rest)
@@ -90,6 +91,17 @@ def test_a_file_must_state_starttls_if_the_stored_alert_has_none():
             assert done.returncode == 1 and "alerts[0].smtp_starttls: missing" in done.stderr, done
             assert '"smtp_starttls: true"' in done.stderr and '"smtp_starttls: false"' in done.stderr, done
             r.node.quctl("config", "check", "-", input=omitted)
+        assert r.shown("alerts")["ops"]["smtp_starttls"] is False
+
+
+def test_a_file_of_the_last_release_does_not_cut_off_its_relay():
+    """That release stored false for an alert without a login, and omitted it in its export."""
+    with repository() as r:
+        r.node.quctl("config", "apply", "--adopt", "-", input=MAIL % "b.test")
+        exported = r.node.quctl("config", "show").stdout.replace("    smtp_starttls: false\n", "")
+        for text, options in (MAIL % "b.test", ["--replace"]), (exported.replace("name: ops", "name: mail"), []):
+            done = r.node.quctl("config", "apply", *options, "-", input=text, check=False)
+            assert done.returncode == 1 and "alerts[0].smtp_starttls: missing" in done.stderr, done
         assert r.shown("alerts")["ops"]["smtp_starttls"] is False
 
 
@@ -208,7 +220,7 @@ def test_mistakes_change_nothing():
         for text, error in (
                 ("", "z.yaml is empty"),
                 ("a: [", "z.yaml:"),
-                ("check: []", 'z.yaml:1:1: no such field; did you mean "checks"?'),
+                ("check: []", 'z.yaml:1:1: no such field "check"; did you mean "checks"?'),
                 ("checks:\n- {name: x, type: htp}", 'z.yaml:2:19: checks[0].type: the value is not one of'),
                 ("checks:\n- {name: db, type: icmp, target: h}", 'z.yaml:2:10: checks[0].name: "db" is already'),
                 ("checks:\n- {name: x, type: tcp, target: h}", "z.yaml:2:32: checks[0].target: "),
@@ -216,7 +228,9 @@ def test_mistakes_change_nothing():
                 ("alerts:\n- {name: x, type: slack, url: {file: lost}}", "z.yaml:2)"),
                 ("alerts:\n- {name: x, type: slack, url: {file: token}}", "z.yaml:2:31: alerts[0].url: "),
                 ("alerts:\n- {name: x, type: slack, url: {file: hook}, body_template: '{{'}", "z.yaml:2:60: "),
-                ("alerts:\n- {hunter: x, name: x, type: slack, url: {file: hook}}", "z.yaml:2:4: alerts[0]: no such field"),
+                ("alerts:\n- {hunter2: x, name: x, type: slack, url: {file: hook}}", "z.yaml:2:4: alerts[0]: no such field"),
+                ("alerts:\n- {colour: x, name: x, type: slack, url: {file: hook}}", 'no such field "colour"'),
+                ("alerts:\n- {name: x, type: slack, url: http://h/a,hunter: x}", "z.yaml:2:42: alerts[0]: no such field"),
                 ("alerts:\n- {name: x, type: slack, url: http://h/a,hunter}", "z.yaml:2:42: a key without a value"),
                 ("resolvers: [x]", "z.yaml:1:12: resolvers: "),
                 ("election_timeout: 3s", "z.yaml set election_timeout")):

@@ -13,6 +13,7 @@
 #include "config/replace.h"
 #include "config/starttls.h"
 #include "config/whole-text.h"
+#include "config/yaml-keys.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
@@ -288,7 +289,11 @@ static ExitStatus read_clock(ConfigFiles *files, Context *context) {
         return status;
 }
 
-static const Alert *find_namesake(const GPtrArray *rows, const Alert *alert) {
+/* An entry with an ID may rename its alert. */
+static const Alert *find_stored(const GPtrArray *rows, const Alert *alert) {
+        FOREACH (const AlertInfo, row, rows)
+                if (g_strcmp0(row->alert.id, alert->id) == 0)
+                        return &row->alert;
         FOREACH (const AlertInfo, row, rows)
                 if (g_strcmp0(row->alert.name, alert->name) == 0)
                         return &row->alert;
@@ -312,7 +317,7 @@ static ExitStatus fill_starttls(
                 unsigned index = 0;
                 const Tree *entry;
 
-                if (starttls_take_default(alert, find_namesake(stored, alert), &diagnostic) >= 0)
+                if (starttls_take_default(alert, find_stored(stored, alert), &diagnostic) >= 0)
                         continue;
                 (void) g_ptr_array_find(document->alerts, alert, &index);
                 diagnostic_prefix(diagnostic, "alerts", index);
@@ -477,7 +482,8 @@ char *config_files_describe(const ConfigFiles *files, const char *combined, cons
         g_autofree char *entry = g_strndup(field, (size_t) (below - field)), *path = NULL;
         const Origin *origin = g_hash_table_lookup(files->origins, entry);
         Diagnostic own = { .field = diagnostic->field, .text = diagnostic->text };
-        const Tree *at;
+        g_autofree char *without_key = nullptr;
+        const Tree *at, *key = nullptr;
 
         if (!origin)
                 return diagnostic_to_string(&own, /* file= */ NULL);
@@ -485,9 +491,12 @@ char *config_files_describe(const ConfigFiles *files, const char *combined, cons
         own.field = path = g_strconcat(origin->path, below, NULL);
         at = tree_find(origin->file->tree, path);
         if (diagnostic->key)
-                at = tree_find_key(at, diagnostic->key) ?: at;
+                key = tree_find_key(at, diagnostic->key);
         else if (combined && !*below) /* it may be about an unknown key */
-                at = same_key(combined, entry, diagnostic->line, diagnostic->column, at) ?: at;
+                key = same_key(combined, entry, diagnostic->line, diagnostic->column, at);
+        if (key && yaml_key_may_be_secret(at, key)) /* the combined text does not show that */
+                own.text = without_key = diagnostic_without_key(own.text, key->text);
+        at = key ?: at;
         own.line = at->line;
         own.column = at->column;
         return diagnostic_to_string(&own, origin->file->label);

@@ -114,8 +114,7 @@ int token_reply_error(Bus *bus, sd_bus_message *call, const Method *method, cons
         else
                 outcome = outcome_of(method, token_error_outcome(error));
 
-        /* An unknown key is never quoted, so only the whole text says which it is: "key 4: no such
-         * field". */
+        /* If an unknown key is not quoted, only the whole text says which it is: "key 4: no such field". */
         parts = recent_errors_find(bus, error->message);
         return send_refusal(
                         call, outcome, error->message, parts && text_is_set(parts->field) ? parts : NULL);

@@ -26,8 +26,7 @@ Diagnostic *diagnostic_new_naming(const ObjectType *type, const char *field, con
                 G_GNUC_PRINTF(3, 4);
 /* Appends words that help only in a shell, such as a command, to the text. Returns the diagnostic. */
 Diagnostic *diagnostic_add_shell_hint(Diagnostic *diagnostic, const char *hint);
-/* An unknown key may be the rest of a secret that lacks quotes, so only its position names it. See
- * diagnostic_unknown_text(). */
+/* See diagnostic_unknown_text(). */
 Diagnostic *diagnostic_new_unknown(const ObjectType *type, const char *key, const char *advice);
 GPtrArray *diagnostic_list_new(void); /* frees its elements */
 

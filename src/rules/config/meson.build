@@ -51,6 +51,7 @@ room_sources = files(
         'whole-text.c',
         'yaml-anchors.c',
         'yaml-json.c',
+        'yaml-keys.c',
         'yaml-mistakes.c',
         'yaml-scalar.c',
         'yaml-tree.c',

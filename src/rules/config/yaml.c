@@ -7,15 +7,26 @@
 #include "base/secret.h"
 #include "config/secrets.h"
 #include "config/yaml-json.h"
+#include "config/yaml-keys.h"
 #include "wire/codec.h"
 
+static void hide_key(char **text, const char *key) {
+        g_autofree char *before = *text;
+
+        *text = before ? diagnostic_without_key(before, key) : nullptr;
+}
+
 static void locate(Diagnostic *diagnostic, const Tree *tree) {
-        const Tree *at = tree_find(tree, diagnostic->field);
+        const Tree *at = tree_find(tree, diagnostic->field), *key;
 
         if (diagnostic->line > 0 || !at)
                 return;
-        if (diagnostic->key)
-                at = tree_find_key(at, diagnostic->key) ?: at;
+        key = diagnostic->key ? tree_find_key(at, diagnostic->key) : nullptr;
+        if (yaml_key_may_be_secret(at, key)) {
+                hide_key(&diagnostic->text, diagnostic->key);
+                hide_key(&diagnostic->fact, diagnostic->key);
+        }
+        at = key ?: at;
         diagnostic->line = at->line;
         diagnostic->column = at->column;
 }

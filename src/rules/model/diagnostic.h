@@ -11,7 +11,7 @@ typedef struct Diagnostic {
         unsigned line;         /* from 1; 0: not from a text */
         unsigned column;       /* from 1, in characters */
         char *field;           /* "checks[2].interval" or "interval"; NULL: the text as a whole */
-        char *key;             /* an unknown key within the field: only for its position, never shown */
+        char *key;             /* an unknown key within the field: it may be a secret, so never show it */
         char *text;            /* the problem and how to fix it, for a shell or a file */
         char *fact;            /* the same for a form: no command, option or key; NULL: the text fits */
         struct Remedy *remedy; /* model/remedy.h, or NULL */
@@ -25,5 +25,8 @@ static inline const char *diagnostic_fact(const Diagnostic *diagnostic) {
 }
 
 /* The text for a key that is no field of the type, with the field that may be meant. Without such a field,
- * the advice is added; it may be NULL. The key is not quoted. The caller frees the result. */
+ * the advice is added; it may be NULL. The key is quoted only if it consists of words, such as "retries",
+ * because any other may be a secret. The caller frees the result. */
 char *diagnostic_unknown_text(const ObjectType *type, const char *key, const char *advice);
+/* Such a text without its key, if the key's place shows that it may be a secret. The caller frees. */
+char *diagnostic_without_key(const char *text, const char *key);

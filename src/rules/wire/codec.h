@@ -17,8 +17,8 @@
  */
 int json_guard(const char *bytes, size_t size, char **reterr_text);
 
-/* Errors quote no value and no unknown key, because these may be part of a secret. The path of an unknown
- * key ends in this word and its number, as in "checks[0].key 3". */
+/* Errors quote no value, and not every unknown key, because these may be part of a secret. So the path of an
+ * unknown key ends in this word and its number, as in "checks[0].key 3". */
 #define CODEC_KEY_NUMBER "key "
 
 /* Messages between nodes and the database use no flags. */

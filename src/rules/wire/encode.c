@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/calendar.h"
+#include "base/host-scope.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "model/alert.h"
@@ -225,13 +226,17 @@ void codec_append_settings(GString *s, const GPtrArray *settings) {
 }
 
 /* In a file, such an omitted field can mean true: see config/starttls.h. */
-static bool is_starttls_of_login(const ObjectType *type, const Field *field, const void *object) {
-        return type == &alert_type && field->offset == offsetof(Alert, smtp_starttls) &&
-               text_is_set(((const Alert *) object)->smtp_user);
+static bool is_starttls_to_state(const ObjectType *type, const Field *field, const void *object) {
+        const Alert *alert = object;
+
+        if (type != &alert_type || field->offset != offsetof(Alert, smtp_starttls))
+                return false;
+        return text_is_set(alert->smtp_user) ||
+               (text_is_set(alert->smtp_host) && !host_is_own(alert->smtp_host));
 }
 
 static bool keeps_empty(const ObjectType *type, const Field *field, const void *object, unsigned flags) {
-        if (flags & CODEC_PEOPLE && is_starttls_of_login(type, field, object))
+        if (flags & CODEC_PEOPLE && is_starttls_to_state(type, field, object))
                 return true;
         if (flags & CODEC_BLANK_SECRETS && field->flags & FIELD_SECRET && field->type == FIELD_STRING &&
                         *FIELD_AT(char *const, field, object))

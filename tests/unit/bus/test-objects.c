@@ -302,7 +302,7 @@ static void test_add_refused(void) {
                         BUS_ERROR_INVALID, "did you mean \"smtp_host\"?");
         assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "zzzzzzzz", "s", "x", "type", "s",
                                      "smtp"),
-                        BUS_ERROR_INVALID, "key 1: no such field");
+                        BUS_ERROR_INVALID, "key 1: no such field \"zzzzzzzz\"");
         assert_error(ADD("revision", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("order", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("name", "u", 7), BUS_ERROR_INVALID, "name: ");

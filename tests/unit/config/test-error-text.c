@@ -30,6 +30,14 @@ static void test_mistakes_around_a_secret(void) {
                 { MAIL "smtp_password:hunter2}", "line 2:71: a key without a value" },
                 { MAIL "smtp_password: abc,hunter2 }", "line 2:90: a key without a value" },
                 { MAIL "smtp_password: abc,hunter2: x}", "line 2:90: alerts[0]: no such field" },
+                { MAIL "smtp_password: abc,hunter: x}", "line 2:90: alerts[0]: no such field" },
+                { MAIL "smtp_password: abc, hunter: x}", "line 2:91: alerts[0]: no such field" },
+                { MAIL "smtp_password: 'abc', retries: 3}", "no such field \"retries\"" },
+                { MAIL "smtp_port: 25, retries: 3}", "no such field \"retries\"" },
+                { HOOK "url: http://h/a, hunter: x}", "line 2:45: alerts[0]: no such field" },
+                { "checks: [{name: a, type: http, target: http://h/a,hunter: x}]", "no such field" },
+                { "checks:\n- password: abc\n  retries: 3", "checks[0]: no such field \"retries\"" },
+                { "{\"checks\":[{\"password\":1,\"retries\":3}]}", "no such field \"retries\"" },
                 { MAIL "smtp_user: , hunter.2: x}", "line 2:84: alerts[0]: no such field" },
                 { MAIL "smtp_password: a,hunter2,hunter2}",
                                 "duplicate key, first used in line 2, column 88" },
@@ -63,9 +71,26 @@ static void test_mistakes_around_a_secret(void) {
         }
 }
 
+static void test_keys_that_are_named(void) {
+        static const char *const named[] = { "retries", "Interval", "max-redirects", "expectedStatusCodes",
+                "fail_if_not_ssl", "preferred_ip_protocol", "ipv6", "oauth2" };
+        static const char *const hidden[] = { "hunter2", "Tr0ub4dor&3", "user:word", "two words",
+                "xKqPzRwTbN", "qhzkvbnxwtrplmdsgf", "a-long-phrase-of-many-plain-words", "line\n", "" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(named) + G_N_ELEMENTS(hidden); i++) {
+                const bool is_named = i < G_N_ELEMENTS(named);
+                const char *key = is_named ? named[i] : hidden[i - G_N_ELEMENTS(named)];
+                g_autofree char *text = diagnostic_unknown_text(&check_type, key, /* advice= */ NULL);
+
+                if (g_str_has_prefix(text, "no such field \"") != is_named)
+                        g_assert_cmpstr(text, ==, key);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/error-text/quoted-names", test_quoted_names);
         g_test_add_func("/error-text/mistakes-around-a-secret", test_mistakes_around_a_secret);
+        g_test_add_func("/error-text/keys-that-are-named", test_keys_that_are_named);
         return g_test_run();
 }

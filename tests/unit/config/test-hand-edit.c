@@ -182,12 +182,12 @@ static void test_reject(void) {
         assert_verdict(5, "interval: 1m0s", "interval: 10ms", HAND_EDIT_REJECT,
                         "cluster.yaml:15:15: checks[0].interval: 10ms is too short; use at least 1s");
         assert_verdict(5, "interval: 1m0s", "intervall: 10s", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:5: checks[0]: no such field; did you mean "
+                        "cluster.yaml:15:5: checks[0]: no such field \"intervall\"; did you mean "
                         "\"interval\"?");
         assert_verdict(5, "interval: 1m0s", "qqqqqqqqqq: 10s", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:5: checks[0]: no such field");
+                        "cluster.yaml:15:5: checks[0]: no such field \"qqqqqqqqqq\"");
         assert_verdict(5, "version: 5", "version: 5\nupstream: x", HAND_EDIT_REJECT,
-                        "cluster.yaml:2:1: no such field");
+                        "cluster.yaml:2:1: no such field \"upstream\"");
         assert_verdict(4, "interval: 30s", "interval: 5s", HAND_EDIT_REJECT,
                         "The edit conflicts with a newer change: check \"homepage\": interval was changed "
                         "here and in the cluster, to different values.");
@@ -460,7 +460,7 @@ static void test_asked(void) {
                         "Preview both with \"quctl config diff\".");
         typo = replace(shown, "interval:", "intervall:");
         assert_asked(&node, typo, 0, HAND_EDIT_WRONG,
-                        "line 16:5: checks[0]: no such field; did you mean \"interval\"?");
+                        "line 16:5: checks[0]: no such field \"intervall\"; did you mean \"interval\"?");
         node_done(&node);
 }
 

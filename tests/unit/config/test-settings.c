@@ -29,7 +29,7 @@ static void test_errors(void) {
                 { "type: slak", "type: unknown" },
                 { "type: slack", "url: missing (" },
                 { "type: slack, url: hunter2", "url: the URL does not begin" },
-                { "topik: x, type: ntfy", "alerts[0]: no such field; did you mean \"topic\"?" },
+                { "topik: x, type: ntfy", "alerts[0]: no such field \"topik\"; did you mean \"topic\"?" },
                 { "type: ntfy, topic: hunter2/", "topic: does not match" },
                 { "type: ntfy, topic: x, token: \"hunter2\\r\\nA: b\"",
                                 "token: contains a control character" },

@@ -7,6 +7,8 @@
         "alerts: [{id: a1, name: ops, type: smtp, smtp_from: a@b.test, smtp_to: [c@b.test], " rest "}]"
 #define LOGIN "smtp_user: u, smtp_password: p"
 #define RELAY "smtp_host: mx.test, " LOGIN
+#define OPEN_RELAY "smtp_host: mx.test"
+#define OWN_NAME "smtp_host: localhost.localdomain"
 #define REFUSAL "alerts[0].smtp_starttls: missing, and the stored alert has false"
 
 static bool new_alert_requires_starttls(const char *text, HandEditInput how) {
@@ -22,15 +24,22 @@ static void test_new_alert(void) {
                 g_assert_true(new_alert_requires_starttls(MAIL(RELAY), ways[i]));
                 g_assert_true(new_alert_requires_starttls(MAIL(RELAY ", smtp_starttls: ~"), ways[i]));
                 g_assert_false(new_alert_requires_starttls(MAIL(RELAY ", smtp_starttls: false"), ways[i]));
-                g_assert_false(new_alert_requires_starttls(MAIL("smtp_host: mx.test"), ways[i]));
+                g_assert_true(new_alert_requires_starttls(MAIL(OPEN_RELAY), ways[i]));
+                g_assert_false(new_alert_requires_starttls(MAIL("smtp_host: localhost"), ways[i]));
+                g_assert_false(new_alert_requires_starttls(MAIL(OWN_NAME), ways[i]));
+                g_assert_true(new_alert_requires_starttls(MAIL(OWN_NAME ", " LOGIN), ways[i]));
                 g_assert_false(new_alert_requires_starttls(MAIL("smtp_host: localhost, " LOGIN), ways[i]));
         }
         g_assert_false(new_alert_requires_starttls(MAIL(RELAY), ADOPT));
+        g_assert_false(new_alert_requires_starttls(MAIL(OPEN_RELAY), ADOPT));
 }
 
 static void test_stored_alert(void) {
         assert_applied(MAIL(RELAY), MAIL(RELAY), APPLY, REFUSAL);
         assert_applied(MAIL(RELAY), MAIL(RELAY), REPLACE, REFUSAL);
+        assert_applied(MAIL(OPEN_RELAY), MAIL(OPEN_RELAY), APPLY, REFUSAL);
+        assert_applied(MAIL(OPEN_RELAY), MAIL(OPEN_RELAY), REPLACE, REFUSAL);
+        assert_applied(MAIL("smtp_host: localhost"), MAIL("smtp_host: localhost"), APPLY, "");
         assert_applied(MAIL(RELAY), MAIL(RELAY), ADOPT, "");
         assert_applied(MAIL(RELAY), MAIL(RELAY ", smtp_starttls: false"), APPLY, "");
         assert_applied(MAIL(RELAY ", smtp_starttls: true"), MAIL(RELAY), APPLY, "");
@@ -42,8 +51,6 @@ static void test_alert_begins_to_need_it(void) {
                 { MAIL(RELAY ", smtp_port: 465"), "~ alert \"ops\": smtp_port: 465 -> (none)\n" },
                 { MAIL("smtp_host: localhost, " LOGIN),
                                 "~ alert \"ops\": smtp_host: \"localhost\" -> \"mx.test\"\n" },
-                { MAIL("smtp_host: mx.test, smtp_password: p"),
-                                "~ alert \"ops\": smtp_user: (none) -> \"u\"\n" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -57,14 +64,20 @@ static void test_alert_begins_to_need_it(void) {
 static void test_cluster_yaml(void) {
         assert_applied(MAIL(RELAY), MAIL(RELAY ", default: true"), IN_PLACE,
                         "~ alert \"ops\": default: false -> true\n");
+        assert_applied(MAIL(OPEN_RELAY), MAIL(OPEN_RELAY ", default: true"), IN_PLACE,
+                        "~ alert \"ops\": default: false -> true\n");
         assert_applied(MAIL(RELAY ", smtp_starttls: false"), MAIL(RELAY), IN_PLACE, REFUSAL);
 }
 
 static void test_export(void) {
-        _cleanup_(document_freep) Document *document = document_from(MAIL(RELAY));
-        g_autofree char *text = document_to(document);
+        static const char *const alerts[] = { MAIL(RELAY), MAIL(OPEN_RELAY) };
 
-        g_assert_nonnull(strstr(text, "    smtp_starttls: false\n"));
+        for (size_t i = 0; i < G_N_ELEMENTS(alerts); i++) {
+                _cleanup_(document_freep) Document *document = document_from(alerts[i]);
+                g_autofree char *text = document_to(document);
+
+                g_assert_nonnull(strstr(text, "    smtp_starttls: false\n"));
+        }
 }
 
 int main(int argc, char **argv) {

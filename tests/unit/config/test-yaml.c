@@ -78,6 +78,7 @@ static const char full[] = "version: 7\n"
                            "    smtp_password: '# \"quoted\" ''x'''\n"
                            "    smtp_to:\n"
                            "      - ops@example.com\n"
+                           "    smtp_starttls: false\n"
                            "    subject_template: '[{{printf \"%-9s\" .Verb}}] {{.Check.Name}}'\n"
                            "    body_template: |-\n"
                            "      {{if eq .Verb \"DOWN\"}}down\n"
@@ -205,10 +206,10 @@ static void test_refused_many(void) {
 }
 
 static void test_refused_fields(void) {
-        assert_refused("verson: 1\n", "f:1:1: no such field; did you mean \"version\"?");
-        assert_refused("zzzzzzzzz: 1\n", "f:1:1: no such field");
+        assert_refused("verson: 1\n", "f:1:1: no such field \"verson\"; did you mean \"version\"?");
+        assert_refused("zzzzzzzz9: 1\n", "f:1:1: no such field");
         assert_refused("checks:\n  - type: tcp\n    intervall: 5s\n",
-                        "f:3:5: checks[0]: no such field; did you mean \"interval\"?");
+                        "f:3:5: checks[0]: no such field \"intervall\"; did you mean \"interval\"?");
         assert_refused("checks:\n  - type: tcp\n    revision: 5\n",
                         "f:3:15: checks[0].revision: no such field");
         assert_refused("peers: [{node_id: a, joining: true}]\n", "f:1:31: peers[0].joining: no such field");
@@ -477,7 +478,7 @@ static void test_node(void) {
         g_autofree char *again = NULL;
         void *object = NULL;
 
-        assert_refused_as(&node_config_type, text, "f:4:1: no such field");
+        assert_refused_as(&node_config_type, text, "f:4:1: no such field \"future\"");
         g_assert_cmpint(yaml_parse(&node_config_type, text, strlen(text) - strlen("future: 1\n"), &object,
                                         NULL),
                         ==, 0);

@@ -1807,7 +1807,7 @@ class Config(Case):
         self.assertEqual(self.out("config", "check", "-", input=good),
                          "(standard input) is valid: 1 check, 0 alerts\n")
         for bad, says in (
-            (good.replace("type: tcp", "typ: tcp"), ":2:16: checks[0]: no such field; did you mean \"type\"?"),
+            (good.replace("type: tcp", "typ: tcp"), ":2:16: checks[0]: no such field \"typ\"; did you mean \"type\"?"),
             (good.replace("db:1", "db"), ":2:35: checks[0].target: "),
             ("a: [", ":1:"),
         ):

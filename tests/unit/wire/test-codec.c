@@ -203,10 +203,11 @@ static void test_people_refused(void) {
         refused_of_people(&thing_type, "{\"count\":\"-1\"}", 0,
                         "count: -1 is negative; use 0 for the default");
         refused_of_people(&thing_type, "{\"checks\":[{\"type\":\"tcp\",\"intervall\":\"5s\"}]}", 0,
-                        "checks[0].key 2: no such field; did you mean \"interval\"?");
+                        "checks[0].key 2: no such field \"intervall\"; did you mean \"interval\"?");
         refused_of_people(&thing_type, "{\"checks\":[{\"type\":\"tcp\",\"revision\":5}]}", 0,
                         "checks[0].revision: no such field");
-        refused_of_people(&envelope_type, "{\"later\":1}", CODEC_FORMER, "key 1: no such field");
+        refused_of_people(&envelope_type, "{\"later\":1}", CODEC_FORMER,
+                        "key 1: no such field \"later\"");
         refused_of_people(&alert_type, "{\"type\":\"smtp\",\"smtp_user\":{\"kept\":true}}", 0,
                         "smtp_user: found a mapping, expected a string; if the value is text, put it in "
                         "quotes");
@@ -217,7 +218,7 @@ static void test_people_refused(void) {
 
 static void test_people_unknown(void) {
         refused_of_people(&check_type, "{\"type\":\"tcp\",\"zzzzzzzz\":{\"x\":1}}", CODEC_FORMER,
-                        "key 2: no such field");
+                        "key 2: no such field \"zzzzzzzz\"");
         refused_of_people(&check_type, "{\"type\":\"tcp\",\"revision\":5}", CODEC_FORMER,
                         "revision: no such field");
         refused_of_people(&check_type, "{\"type\":null}", 0, and_kinds("type: missing; use "));
@@ -251,6 +252,7 @@ static void defaults(const char *text, bool starttls) {
 static void test_new(void) {
         defaults("{\"type\":\"smtp\"}", true);
         defaults("{\"type\":\"smtp\",\"smtp_starttls\":false}", false);
+        defaults("{\"type\":\"smtp\",\"smtp_starttls\":null}", true);
         defaults("{\"type\":\"discord\"}", false);
 }
 
@@ -372,7 +374,7 @@ static void test_error_in_parts(void) {
                                 "the value is not a whole number" },
                 { "{\"checks\":[{\"type\":\"tcp\",\"key 1: x\":1}]}", "checks[0]", "key 1: x",
                                 "no such field" },
-                { "{\"zzzzzzzz\":1}", NULL, "zzzzzzzz", "no such field" },
+                { "{\"zzzzzzzz\":1}", NULL, "zzzzzzzz", "no such field \"zzzzzzzz\"" },
                 { "{\"alerts\":[{\"type\":\"ntfy\",\"topic\":{\"kept\":\"x\"}}]}", "alerts[0]", "topic",
                                 "the value is neither true nor false" },
         };

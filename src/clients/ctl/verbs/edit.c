@@ -74,14 +74,14 @@ static Document *parse(const char *text) {
 }
 
 /* The merged text spells out smtp_starttls, so an omitted one must not turn into false. */
-static void fill_starttls(Document *edited, const char *text) {
+static void fill_starttls(Document *document, const char *text) {
         _cleanup_(diagnostic_freep) Diagnostic *ignored = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;
         g_autoptr(GPtrArray) omitted = NULL;
 
         if (tree_parse(text, strlen(text), &tree, &ignored) < 0)
                 return;
-        omitted = starttls_find_omitted(edited, tree);
+        omitted = starttls_find_omitted(document, tree);
         FOREACH (Alert, alert, omitted)
                 alert->smtp_starttls = true;
 }
@@ -95,6 +95,7 @@ static char *rebase(const char *base_text, const char *text, const char *now_tex
 
         if (!base || !edited || !now)
                 return NULL;
+        fill_starttls(base, base_text); /* what a daemon at LEVEL_MIN has omitted is no edit */
         fill_starttls(edited, text);
         if (document_merge_mine(base, edited, now, conflicts, &merged, NULL) < 0)
                 return NULL;
