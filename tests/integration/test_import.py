@@ -118,7 +118,8 @@ def test_blackbox():
               127.0.0.1:25: {type: tls, starttls: smtp}
               127.0.0.2: {type: icmp}
               127.0.0.3: {target: example.com, dns_record: SOA, resolvers: [127.0.0.3]}
-            """, ["fail_if_not_ssl", "consul_sd_configs", "a check of the type grpc", "add an alert"])
+              127.0.0.1:9: {type: grpc}
+            """, ["fail_if_not_ssl", "consul_sd_configs", "add an alert"])
 
 
 def test_wrong_input():

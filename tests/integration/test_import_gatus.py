@@ -248,6 +248,7 @@ PROVIDERS = [
     ("email", MAIL, {"smtp_to": ["a@a.test", "b@a.test"], "smtp_user": None, "smtp_starttls": True}, None),
     ("email", {**MAIL, "password": "hunter"}, {"smtp_user": "q@a.test", "smtp_password": "hunter"}, None),
     ("email", {**MAIL, "username": "u", "password": "hunter", "port": 465}, {"smtp_user": "u"}, None),
+    ("email", {**MAIL, "host": "localhost", "port": 25}, {"smtp_starttls": False}, "loopback"),
     ("email", {**MAIL, "port": 25}, {"smtp_port": "25"}, "STARTTLS"),
     ("email", {**MAIL, "client": {"insecure": True}}, {}, "valid certificate"),
     ("email", {**MAIL, "host": "smtp.office365.com", "password": "hunter"}, {}, "December 2026"),

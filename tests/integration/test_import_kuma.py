@@ -16,7 +16,8 @@ NEW = {"type": "http", "url": "https://a.test", "method": "GET", "interval": 60,
        "authMethod": None, "oauth_auth_method": "client_secret_basic", "httpBodyEncoding": "json", "weight": 2000,
        "kafkaProducerSaslOptions": {"mechanism": "None"}, "gamedigGivenPortOnly": True, "conditions": [],
        "ntpStratumThreshold": 5, "location": "world", "packetSize": 56, "ping_count": 3, "ping_numeric": True,
-       "ping_per_request_timeout": 2, "snmpVersion": "2c", "pathName": "a", "includeSensitiveData": True}
+       "ping_per_request_timeout": 2, "snmpVersion": "2c", "pathName": "a", "includeSensitiveData": True,
+       "sshAuthMethod": "password"}
 ACCEPT = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"
 STAYS = {"maxredirects": 0}
 OAUTH = {"authMethod": "oauth2-cc", "oauth_token_url": "https://id.test/token", "oauth_client_id": "c",
@@ -106,7 +107,8 @@ MONITORS = [
     ({"type": "docker"}, None, "not supported"),
     ({"type": "sqlserver"}, None, 'recipe "Other programs"'),
     ({**GRPC, "grpcBody": '{"service": "shop.Orders"}', "grpcEnableTls": True},
-     {"type": "grpc", "target": "a.test:50051", "grpc_service": "shop.Orders", "tls": True}, None),
+     {"type": "grpc", "target": "a.test:50051", "grpc_service": "shop.Orders", "tls": True, "ignore_expiry": True},
+     None),
     ({**GRPC, "grpcUrl": "a.test", "keyword": "SERVING"},
      {"target": "a.test:443", "grpc_service": None, "tls": None}, "unless the server reports SERVING"),
     ({**GRPC, "invertKeyword": True}, None, "expects SERVING"),
@@ -155,6 +157,14 @@ NOTIFICATIONS = [
     ("smtp", {**MAIL, "smtpPort": 25}, {"smtp_starttls": True}, "STARTTLS"),
     ("smtp", {**MAIL, "smtpPort": 25, "smtpIgnoreSTARTTLS": True}, {"smtp_starttls": False}, None),
     ("smtp", {**MAIL, "smtpIgnoreTLSError": True}, {}, "valid certificate"),
+    ("smtp", {**MAIL, "smtpHost": "localhost", "smtpPort": 25, "smtpIgnoreTLSError": True}, {"smtp_starttls": False},
+     "loopback"),
+    ("smtp", {**MAIL, "customSubject": "a"}, {}, "customSubject"),
+    ("discord", {"discordWebhookUrl": URL, "discordMessageFormat": "normal", "gotifyPriority": 8, "httpMethod": "post",
+                 "serviceOfTheFutureRegion": "us"}, {"url": URL}, None),
+    ("discord", {"discordWebhookUrl": URL, "discordMessageFormat": "custom"}, {}, "discordMessageFormat"),
+    ("discord", {"discordWebhookUrl": URL, "discordOptionOfTheFuture": 1}, {}, "discordOptionOfTheFuture"),
+    ("rocket.chat", {"rocketwebhookURL": URL, "rocketusername": "a"}, {}, "rocketusername"),
     ("smtp", {**MAIL, "smtpBCC": "b@a.test"}, {"smtp_to": ["a@a.test", "b@a.test"]}, None),
     ("smtp", {**MAIL, "smtpDkimPrivateKey": "hunter"}, {}, "smtpDkimPrivateKey"),
     ("discord", {"discordWebhookUrl": URL, "discordChannelType": "channel"}, {"url": URL}, None),
@@ -206,8 +216,10 @@ NOTIFICATIONS = [
 
 
 def test_notifications():
+    """Kuma's form begins with Telegram, whose default stays in each notification."""
+    left = {"isDefault": True, "telegramServerUrl": "https://api.telegram.org"}
     expect(convert("uptime-kuma", {"monitorList": [], "notificationList": [
-        {"id": i, "name": f"e{i}", "config": json.dumps({"type": kind, "isDefault": True, **settings})}
+        {"id": i, "name": f"e{i}", "config": json.dumps({"type": kind, **left, **settings})}
         for i, (kind, settings, _, _) in enumerate(NOTIFICATIONS)]}), numbered(NOTIFICATIONS), "alerts")
 
 
@@ -264,6 +276,17 @@ INSERT INTO maintenance VALUES
   (5, 'past', 1, 'cron', NULL, '2020-01-01 00:00:00', '0 2 * * *', 'UTC', 600);
 INSERT INTO monitor_maintenance VALUES (3, 2, 3), (4, 2, 4), (5, 2, 5);
 """
+
+
+def test_the_default_of_an_unknown_column_is_no_loss():
+    with folder({}) as place:
+        with contextlib.closing(sqlite3.connect(place / "kuma.db")) as db:
+            db.executescript((DATA / "kuma.sql").read_text() + """
+                ALTER TABLE monitor ADD ldap_scope DEFAULT 'sub'; ALTER TABLE monitor ADD ldap_limit float DEFAULT '5';
+                ALTER TABLE monitor ADD ldap_bind DEFAULT true; ALTER TABLE monitor ADD config DEFAULT '{}';
+                INSERT INTO monitor (name, type, url) VALUES ('usual', 'http', 'https://a.test');
+                INSERT INTO monitor (name, type, url, ldap_limit) VALUES ('chosen', 'http', 'https://b.test', 6);""")
+        expect(run("uptime-kuma", place), {"usual": ({}, None), "chosen": ({}, "ldap_limit is not carried over")})
 
 
 def test_kuma_2():

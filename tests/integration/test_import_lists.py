@@ -170,6 +170,49 @@ def checks_of(content):
     return [(check["name"], check["target"]) for check in yaml.safe_load(done.stdout)["checks"]]
 
 
+def test_grpc_in_a_list():
+    expect(convert("csv", "grpc://a.test:50051\ngrpcs://b.test/\nGRPCS://[2001:db8::1]:8443 six\n"
+                          "grpc://c.test:1/shop.Orders\ngrpc://u:hunter@d.test:1\n"),
+           {"a.test:50051": ({"type": "grpc", "target": "a.test:50051", "tls": None}, None),
+            "b.test": ({"type": "grpc", "target": "b.test:443", "tls": True}, None),
+            "six": ({"target": "[2001:db8::1]:8443", "tls": True}, None),
+            "c.test:1/shop.Orders": ({"target": "c.test:1"}, "grpc_service"),
+            "d.test:1": (None, "login")})
+    expect(convert("csv", "Name,Type,Host,Port\na,gRPC,a.test,50051\nb,gRPC,https://b.test,\n"),
+           {"a": ({"type": "grpc", "target": "a.test:50051", "tls": None}, None),
+            "b": ({"type": "grpc", "target": "b.test:443", "tls": True}, None)})
+
+
+def test_grpc_modules_of_blackbox():
+    token = {"metadata": {"authorization": ["Bearer hunter"]}}
+    cases = [
+        ({}, "a.test", {"type": "grpc", "target": "a.test:80", "tls": None, "insecure": None}, None),
+        ({"tls": True, "service": "shop.Orders", "tls_config": {"server_name": "c.test"}, **token}, "b.test",
+         {"target": "b.test:443", "tls": True, "grpc_service": "shop.Orders", "server_name": "c.test", "insecure": None,
+          "secret_headers": "authorization: Bearer hunter"}, None),
+        ({"tls_config": {"insecure_skip_verify": True}, "preferred_ip_protocol": "ip4", "ip_protocol_fallback": False},
+         "https://c.test:9", {"target": "c.test:9", "tls": None, "insecure": None, "ip": 4}, None),
+        (token, "d.test:9", {"insecure": True, "secret_headers": "authorization: Bearer hunter"}, "unencrypted"),
+        ({"tls": True, "check_revoked": True}, "e.test:9", {}, "check_revoked"),
+        ({"metadata": {"key-bin": ["hunter"]}}, "f.test:9", None, "binary")]
+    modules = {f"m{i}": {"prober": "grpc", "grpc": case[0]} for i, case in enumerate(cases)}
+    targets = [{"targets": [case[1]], "labels": {"instance": f"e{i}", "__param_module": f"m{i}"}}
+               for i, case in enumerate(cases)]
+    job = {"job_name": "rpc", "metrics_path": "/probe", "static_configs": targets,
+           "relabel_configs": [{"source_labels": ["__address__"], "target_label": "__param_target"},
+                               {"target_label": "__address__", "replacement": "blackbox:9115"}]}
+    with folder({"blackbox.yml": json.dumps({"modules": modules}),
+                 "prometheus.yml": json.dumps({"scrape_configs": [job]})}) as place:
+        expect(run("blackbox", place / "blackbox.yml"), numbered(cases))
+
+
+def test_a_relay_of_qu_must_now_offer_starttls():
+    mail = {"type": "smtp", "default": True, "smtp_port": 25, "smtp_from": "q@a.test", "smtp_to": ["a@a.test"]}
+    expect(convert("qu", {"checks": [], "alerts": [{**mail, "id": "a", "name": "relay", "smtp_host": "a.test"},
+                                                   {**mail, "id": "b", "name": "local", "smtp_host": "localhost"}]}),
+           {"relay": ({}, "must now offer STARTTLS"), "local": ({}, None)}, "alerts")
+
+
 def test_each_line_may_have_its_own_form():
     for rows, title in (TYPED, ""), (TYPED[::-1], "Sites of example.com\n"), (TYPED[6:], "URL\n"), (TYPED[6:8], ""):
         text = title + "".join(f"{line}\n" for line, _, _ in rows)

@@ -3,6 +3,7 @@
 
 import re
 
+from . import hosts
 from .fields import Entry
 from .notices import Notices, Rank
 from .source import Skip, Source
@@ -37,6 +38,15 @@ def webhook(notices: Notices, url: str, method: str, headers: dict[str, str]) ->
                        if name.lower() not in ("authorization", "content-type", "accept", "user-agent")), Rank.LOST)
     return {"type": "webhook", "url": url, "method": method == "PUT" and method,
             "authorization": by_name.get("authorization")}
+
+
+def requires_starttls(alert: Entry, source: Source) -> bool:
+    """The other monitors also send without TLS. A local Postfix has no certificate for "localhost"."""
+    if hosts.is_loopback(alert["smtp_host"]):
+        source.ignore("smtpIgnoreTLSError")
+        source.section("client").ignore("insecure")
+        return False
+    return True
 
 
 def pushover_priority(notices: Notices, priority: str) -> str:

@@ -7,7 +7,8 @@ import re
 from typing import Any
 
 from . import files, hosts, names, prometheus, regexes
-from .fields import Entry, comparison, dns_text, escaped, expect_body, headers, host_header, tag, without_authorization
+from .fields import (Entry, comparison, dns_text, escaped, expect_body, grpc_address, headers, host_header, tag,
+                     without_authorization)
 from .notices import Rank
 from .result import Result
 from .source import Skip, Source, unsupported
@@ -209,7 +210,25 @@ def icmp(result: Result, source: Source, target: prometheus.Target) -> Entry:
     return {"type": "icmp", "target": target.target}
 
 
-PROBERS = {"http": http, "tcp": tcp, "dns": dns, "icmp": icmp}
+def grpc(result: Result, source: Source, target: prometheus.Target) -> Entry:
+    """The exporter ignores a scheme in the target, and tls_config without tls."""
+    has_tls = source.flag("tls")
+    check: Entry = {"type": "grpc", "target": grpc_address(target.target, "443" if has_tls else "80"), "tls": has_tls,
+                    "grpc_service": source.text("service"), **(tls_settings(result, source) if has_tls else {})}
+    source.ignore("tls_config")
+    metadata = Source(source.mapping("metadata"))
+    sent = {name: ", ".join(metadata.texts(name)) for name in list(metadata.values)}
+    if any(name.lower().endswith("-bin") for name in sent):
+        raise Skip("binary values in grpc.metadata are not supported")
+    check.update(headers(sent, {}))
+    if check["secret_headers"] and not has_tls:
+        check["insecure"] = True
+        result.note("the exporter sent grpc.metadata unencrypted, so the check is set to insecure and does too",
+                    Rank.EXPOSED)
+    return check
+
+
+PROBERS = {"http": http, "tcp": tcp, "dns": dns, "icmp": icmp, "grpc": grpc}
 
 
 def add_target(result: Result, name: str, module: Source, target: prometheus.Target, tags: list[str]) -> None:

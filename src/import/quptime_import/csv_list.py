@@ -5,14 +5,14 @@ import pathlib
 import re
 
 from . import csv_line, csv_table, hosts, names
-from .fields import Entry, address, duration, expect_body, tag
+from .fields import Entry, address, duration, expect_body, grpc_address, tag
 from .notices import Rank
 from .result import REDIRECTS, Result
 from .source import FLAGS, Skip, Source, unsupported
 
 # with the numbers of UptimeRobot's API
 TYPES = {"http": "https?|httphttps|1", "keyword": "keyword|2", "icmp": "ping|icmp|3", "tcp": "port|tcp|4",
-         "beat": "heartbeat|cron(job)?|5"}
+         "beat": "heartbeat|cron(job)?|5", "grpc": "grpc", "grpcs": "grpcs"}
 KEYWORD_TYPES = {"!contains": "(alert)?(when|if)?(keyword)?exists?|1",
                  "contains": "(alert)?(when|if)?(keyword)?(doesnot|doesnt|not)exists?|2|0"}  # 0: in its files
 SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
@@ -104,6 +104,14 @@ def http(result: Result, row: Source, kind: str, target: str, port: str) -> Entr
     return check
 
 
+def grpc(result: Result, kind: str, target: str, port: str) -> Entry:
+    """As in Gatus, grpcs means TLS."""
+    has_tls = kind == "grpcs" or scheme_of(target) in ("grpcs", "https")
+    if re.search(r"[^:/]/[^/]", target):
+        result.note("the path of the URL is not carried over; to ask for the health of one service, set grpc_service")
+    return {"type": "grpc", "target": grpc_address(target, port or ("443" if has_tls else "80")), "tls": has_tls}
+
+
 def probe(result: Result, row: Source, interval: float) -> Entry:
     target, port = row.text("target"), port_of(row)
     kind = kind_of(result, row, target, port)
@@ -115,6 +123,8 @@ def probe(result: Result, row: Source, interval: float) -> Entry:
         raise Skip("the row has no URL")
     if kind in ("http", "keyword"):
         return http(result, row, kind, target, port)
+    if kind in ("grpc", "grpcs"):
+        return grpc(result, kind, target, port)
     if kind == "icmp":
         return {"type": "icmp", "target": hosts.host_of(target)}
     in_target = not hosts.ip_address(target) and re.search(r":(\d+)/?$", target)

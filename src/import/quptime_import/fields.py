@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from .source import Source
+from .source import Skip, Source
 
 Entry = dict[str, Any]  # a check, alert or window
 
@@ -31,6 +31,15 @@ def time_zone(name: str) -> str:
 
 def address(host: str, port: str) -> str:
     return f"[{host.strip('[]')}]:{port}" if ":" in host else f"{host}:{port}"
+
+
+def grpc_address(target: str, default_port: str) -> str:
+    """target: a URL, HOST:PORT or a host. A path has no meaning for the health call."""
+    host = re.sub(r"^\w+:///?", "", target.strip()).partition("/")[0]
+    if "@" in host:
+        raise Skip("a login in the URL is not supported for gRPC")
+    has_port = re.fullmatch(r"(\[.*\]|[^:]*):\d+", host)
+    return host if has_port else address(host, default_port)
 
 
 def split(text: str) -> list[str]:

@@ -57,7 +57,7 @@ def convert_provider(result: Result, provider: str, source: Source) -> Entry:
     if provider in PRIORITIES and alert["priority"] in ("", "0"):
         alert["priority"] = PRIORITIES[provider]
     if provider == "email":
-        alert.update(smtp_starttls=True, proxy="",
+        alert.update(smtp_starttls=alerts.requires_starttls(alert, source), proxy="",
                      smtp_user=alert["smtp_password"] and (alert["smtp_user"] or alert["smtp_from"]))
     elif provider == "matrix":
         alert["server"] = alert["server"] or "https://matrix-client.matrix.org"

@@ -40,6 +40,10 @@ ALERTS = {
     "telegram": ("telegram", "token=telegramBotToken to=telegramChatID topic=telegramMessageThreadID"),
     "twilio": ("twilio", "account=twilioAccountSID token=twilioAuthToken from=twilioFromNumber to=twilioToNumber"),
 }
+# The name of a setting begins with its type, except for these.
+UNPREFIXED = {"smtp": ("customSubject", "customBody", "htmlBody"), "discord": ("disableUrl",)}
+# What Kuma's form writes by itself.
+FORM_DEFAULTS = {"discordMessageFormat": "normal", "googleChatMaxRetries": 1, "slackIncludeGroupName": True}
 
 
 def discord(alert: Entry, source: Source) -> Entry:
@@ -69,8 +73,9 @@ def smtp(alert: Entry, source: Source) -> Entry:
     """Each recipient gets a mail of its own, so those of smtpBCC stay hidden."""
     is_secure = source.flag("smtpSecure")
     port = alert["smtp_port"] or ("465" if is_secure else "587")
+    ignores_starttls = source.flag("smtpIgnoreSTARTTLS")
     return {"smtp_to": ",".join(filter(None, map(source.text, ("smtpTo", "smtpCC", "smtpBCC")))), "smtp_port": port,
-            "smtp_starttls": not source.flag("smtpIgnoreSTARTTLS") or is_secure,
+            "smtp_starttls": is_secure or (not ignores_starttls and alerts.requires_starttls(alert, source)),
             "smtp_implicit_tls": is_secure and port != "465"}  # port 465 implies it
 
 
@@ -105,6 +110,13 @@ def derived_fields(result: Result, alert: Entry, source: Source) -> Entry:
     return {}
 
 
+def chosen_settings(kind: str, source: Source) -> Source:
+    """A notification keeps the settings of each type that its form has shown, and the form begins with Telegram."""
+    prefix = kind.partition(".")[0].lower()
+    return Source({key: value for key, value in source.values.items() if value != FORM_DEFAULTS.get(key) and
+                   (key.lower().startswith(prefix) or key in UNPREFIXED.get(kind, ()))})
+
+
 def convert_alert(result: Result, row: Row) -> Entry:
     # In Kuma, "default" only preselects the notification for new monitors.
     source = Source(json.loads(row["config"]), "id name active userId isDefault applyExisting")
@@ -118,7 +130,7 @@ def convert_alert(result: Result, row: Row) -> Entry:
         alert.update(derived_fields(result, alert, source))
     else:
         raise alerts.unconverted(theirs)
-    alerts.note_rest(result, source)
+    alerts.note_rest(result, chosen_settings(theirs, source))
     return {**alert, "disabled": not row.get("active", True)}
 
 
@@ -222,7 +234,7 @@ def convert(result: Result, path: pathlib.Path) -> None:
                 result.note_keys(Source({key: row.get(key) for key in ("upside_down", "maxretries")}).rest())
                 continue
             family = family_of(row, monitors)
-            check, interval, timeout = kuma_checks.convert(result, row, proxies)
+            check, interval, timeout = kuma_checks.convert(result, row, proxies, data.defaults)
             check.update(from_family(result, family, alert_names))
             name = result.add_check(row.get("name") or "", check, interval, timeout)
             checks[row["id"]] = result.lists["checks"][-1]

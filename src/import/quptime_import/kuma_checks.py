@@ -6,8 +6,8 @@ import re
 import urllib.parse
 
 from . import databases, hosts, kuma_databases
-from .fields import (GRPC_STATES, Entry, address, comparison, dns_text, duration, expect_body, headers, host_header,
-                     json_comparison, mapped, regex_of, split, websocket)
+from .fields import (GRPC_STATES, Entry, address, comparison, dns_text, duration, expect_body, grpc_address, headers,
+                     host_header, json_comparison, mapped, regex_of, split, websocket)
 from .kuma_data import Row
 from .notices import Rank
 from .result import AFTER_MAX, Result
@@ -27,9 +27,9 @@ PORT_TIMEOUT = 5
 # Each row has the columns of all types. These say nothing about a monitor that is converted, or kuma.py reads them.
 OTHER_COLUMNS = re.compile(
     r"(database|docker|game|grpc|kafka|mqtt|oauth|rabbitmq|radius|snmp|screenshot|save|notification|auth)\w*|id|name|"
-    r"user_id|created_date|weight|active|force_inactive|parent|children_ids|path|path_name|tags|maintenance|subtype|"
-    r"include_sensitive_data|location|protocol|manual_status|remote_browser|system_service_name|response_max_length|"
-    r"dns_last_result|resend_interval")
+    r"(ssh|sftp)_\w*|user_id|created_date|weight|active|force_inactive|parent|children_ids|path|path_name|tags|"
+    r"maintenance|subtype|include_sensitive_data|location|protocol|manual_status|remote_browser|system_service_name|"
+    r"response_max_length|dns_last_result|resend_interval")
 # The converter of a type takes those of these that Kuma uses for the type.
 TYPE_COLUMNS = re.compile(
     r"(accepted_statuscodes|basic_auth|dns_resolve|json_path|ntp|ping|retry|tls|ws)\w*|url|hostname|port|method|body|"
@@ -225,9 +225,9 @@ def grpc(result: Result, monitor: Source) -> Entry:
         raise Skip("a grpc check expects SERVING, which does not pass the keyword")
     if passing != ["SERVING"]:  # the keyword SERVING is also a part of NOT_SERVING
         result.note("the check is now down unless the server reports SERVING")
-    target = monitor.required("grpc_url").strip().removeprefix("dns:///")
-    return {"type": "grpc", "target": target if re.search(r":\d+$", target) else f"{target}:443",
-            "grpc_service": service, "tls": monitor.flag("grpc_enable_tls")}
+    has_tls = monitor.flag("grpc_enable_tls")
+    return {"type": "grpc", "target": grpc_address(monitor.required("grpc_url"), "443"),
+            "grpc_service": service, "tls": has_tls, "ignore_expiry": has_tls}  # Kuma never warned of it
 
 
 def retry_time(row: Row) -> float:
@@ -279,7 +279,13 @@ def timeout_of(kind: str, check: Entry, row: Row) -> float:
     return timeout if kind == "ntp" or (kind == "ping" and "ping_count" in row) else 0
 
 
-def convert(result: Result, row: Row, proxies: dict[int, Row]) -> tuple[Entry, float, float]:
+def lost_columns(monitor: Source, defaults: dict[str, str]) -> list[str]:
+    """A new version of Kuma adds columns that this import cannot know. Only a value that a user has set is a loss."""
+    return [key for key in monitor.rest() if not OTHER_COLUMNS.fullmatch(key) and not TYPE_COLUMNS.fullmatch(key) and
+            str(monitor.values[key]).removesuffix(".0") != defaults.get(key)]
+
+
+def convert(result: Result, row: Row, proxies: dict[int, Row], defaults: dict[str, str]) -> tuple[Entry, float, float]:
     """Returns the check, its interval and its timeout. A row has defaults for the columns of all types."""
     monitor = Source(row)
     kind = monitor.required("type")
@@ -302,6 +308,5 @@ def convert(result: Result, row: Row, proxies: dict[int, Row]) -> tuple[Entry, f
     if kind in HTTP_KINDS:
         check["proxy"] = proxy_url(proxies.get(row.get("proxy_id") or 0))
     check["description"] = monitor.text("description").strip()
-    result.note_keys(key for key in monitor.rest() if not OTHER_COLUMNS.fullmatch(key) and
-                     not TYPE_COLUMNS.fullmatch(key))
+    result.note_keys(lost_columns(monitor, defaults))
     return check, monitor.number("interval"), timeout_of(kind, check, row)

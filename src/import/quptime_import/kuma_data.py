@@ -28,6 +28,7 @@ class Data:
     pages: list[Row] = dataclasses.field(default_factory=list)  # see read_pages()
     time_zone: str = ""  # of the server; empty: not stored
     allows_indexing: bool = False  # by search engines
+    defaults: dict[str, str] = dataclasses.field(default_factory=dict)  # of the columns of a monitor
 
 
 def snake_case(row: Row) -> Row:
@@ -58,8 +59,9 @@ def read_tables(path: pathlib.Path) -> dict[str, list[Row]]:
             present = {row["name"] for row in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")}
             if "monitor" not in present:
                 raise Unreadable(f'{path} has no table "monitor", so it is not a database of Uptime Kuma.')
-            return {table: [dict(row) for row in db.execute(f"SELECT * FROM `{table}`")] if table in present else []
-                    for table in wanted}
+            tables = {table: [dict(row) for row in db.execute(f"SELECT * FROM `{table}`")] if table in present else []
+                      for table in wanted}
+            return {**tables, "monitor columns": [dict(row) for row in db.execute("PRAGMA table_info(monitor)")]}
     except sqlite3.Error as error:
         raise Unreadable(f"Cannot read {path}: {error}.") from error
 
@@ -92,6 +94,13 @@ def setting(tables: dict[str, list[Row]], key: str) -> Any:
     return next((json.loads(row["value"] or "null") for row in tables["setting"] if row["key"] == key), None)
 
 
+def defaults_of(columns: list[Row]) -> dict[str, str]:
+    """SQLite has them as they were written, such as 'password', 1.0 or true."""
+    written = {column["name"]: column["dflt_value"] for column in columns if column["dflt_value"]}
+    return {name: "1" if text.lower() == "true" else text.strip("'\"").removesuffix(".0")
+            for name, text in written.items()}
+
+
 def read_database(path: pathlib.Path) -> Data:
     tables = read_tables(path)
     notifications = grouped(tables["monitor_notification"], "monitor_id")
@@ -108,7 +117,8 @@ def read_database(path: pathlib.Path) -> Data:
         if window.get("timezone") in (None, "", "SAME_AS_SERVER"):
             window["timezone"] = zone
     return Data(tables["monitor"], tables["notification"], tables["proxy"], tables["maintenance"], read_pages(tables),
-                zone, allows_indexing=bool(setting(tables, "searchEngineIndex")))  # Kuma ignores the page's own column
+                zone, allows_indexing=bool(setting(tables, "searchEngineIndex")),  # Kuma ignores the page's own column
+                defaults=defaults_of(tables["monitor columns"]))
 
 
 def read(path: pathlib.Path) -> Data:

@@ -26,7 +26,7 @@ from .source import parse_duration
 PAGE_TAG = "import:page"
 
 SETTINGS = """invert method data headers http_server_name server_name database send resolvers follow ip tls starttls
-              body_match body_regex conditions match dns_record dns_answers dns_exact dns_rcode""".split()
+              body_match body_regex conditions match dns_record dns_answers dns_exact dns_rcode grpc_service""".split()
 # Each monitor has its own default for a site that works. The last one is that of a list of URLs.
 USUAL_STATUSES = ("", "200", "200-299", "200-300,304-306,309-399")
 IMPORTED = "8001-8001"  # the third and fourth group of the ID of an imported check

@@ -10,7 +10,7 @@ from .result import SECRETS, Result
 from .source import parse_duration
 
 # What differs from the other monitors whatever the settings, and for which types of checks.
-HABITS = {"try all addresses of a name": "http tls tcp udp icmp", "send up to three pings": "icmp",
+HABITS = {"try all addresses of a name": "http tls tcp udp icmp grpc", "send up to three pings": "icmp",
           "send the User-Agent of quptime": "http", "may not wait for the end of a body": "http"}
 
 
@@ -19,6 +19,11 @@ def has_password_of_google(alert: Entry) -> bool:
     password = alert.get("smtp_password")
     is_google = hosts.host_of(alert.get("smtp_host", "")) in ("smtp.gmail.com", "smtp.googlemail.com")
     return bool(is_google and password and not re.fullmatch("([a-z]{4} ?){4}", password))
+
+
+def warns_of_expiry(check: Entry) -> bool:
+    has_certificate = check["type"] in ("http", "tls") or (check["type"] == "grpc" and bool(check.get("tls")))
+    return has_certificate and not check.get("ignore_expiry")
 
 
 def review_hosts(result: Result, entry: Entry) -> None:
@@ -45,8 +50,8 @@ def review_check(result: Result, check: Entry) -> None:
 
 
 def review_alert(result: Result, alert: Entry) -> None:
-    logs_in_to_other_host = "smtp_user" in alert and not hosts.is_loopback(alert.get("smtp_host", ""))
-    if alert.get("smtp_starttls", logs_in_to_other_host) and not alert.get("smtp_implicit_tls") and \
+    sends_to_other_host = "smtp_host" in alert and not hosts.is_own(alert["smtp_host"])
+    if alert.get("smtp_starttls", sends_to_other_host) and not alert.get("smtp_implicit_tls") and \
             alert.get("smtp_port", "587") not in ("465", "587"):
         result.note("the mail server must now offer STARTTLS; if it does not, set smtp_starttls to false", Rank.LOST)
 
@@ -70,6 +75,9 @@ def review(result: Result, is_from_cluster: bool) -> None:
         if has_password_of_google(alert):
             with result.about_entry(alert):
                 result.note("Google no longer accepts the password of an account; enter an app password", Rank.LOST)
+        if is_from_cluster and "smtp_starttls" not in alert:
+            with result.about_entry(alert):
+                review_alert(result, alert)
     review_rules(result)
     if is_from_cluster:
         return
@@ -80,7 +88,7 @@ def review(result: Result, is_from_cluster: bool) -> None:
                 review_entry(result, entry)
     kinds = {check["type"] for check in result.lists["checks"]}
     habits = [text for text, of_kinds in HABITS.items() if kinds & set(of_kinds.split())]
-    if any(check["type"] in ("http", "tls") and not check.get("ignore_expiry") for check in result.lists["checks"]):
+    if any(map(warns_of_expiry, result.lists["checks"])):
         habits.append("warn 14, 7, 3 and 1 days before a certificate ends")
     if any(check["type"] == "http" and (check.keys() & {"body_match", "body_regex", "json"} or any(
             "body" in text for text in check.get("conditions", []))) for check in result.lists["checks"]):
