@@ -229,6 +229,9 @@
     <!-- BeatDuration: The time from the start of the job to the last beat, if the job reported its start. -->
     <property name="BeatDuration" type="s" access="read"/>
 
+    <!-- StartDelay: How late the job's timer may start it, as the job has reported. A beat may be late by this and Grace. -->
+    <property name="StartDelay" type="s" access="read"/>
+
     <!-- BeatMessage: The message of the last beat, or empty. -->
     <property name="BeatMessage" type="s" access="read"/>
 

@@ -340,7 +340,8 @@
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
       - certificate_expires, certificate_host (s): as in org.quptime1.Check
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
-      - every, schedule, grace, last_beat, beat_duration, beat_message, beat_source, running_since (s): likewise
+      - every, schedule, last_beat, beat_duration, beat_message, beat_source, running_since (s): likewise
+      - grace (s): the sum of Grace and StartDelay
       - beat_output (s): the last message of a job, with its line breaks
       - findings (aa{sv}): those of a server's last report, the newest first, with text, since (s) and acknowledged (b); a list that was cut ends with the text "and more"
       - late_since (s): as in org.quptime1.Check
@@ -645,6 +646,7 @@
       - http (b): the beat came over HTTP, so the next one needs a node that takes such beats
       - known_nodes (t): with http, how many nodes the sender would try; with 1, the next beat needs this node
       - run (s): an ID of at most 64 bytes; the success of another run does not end the latest one
+      - start_delay (s): how late the job may start on purpose, which is added to the grace time from now on; also with log, unless the call has a token
       - at (s), duration (s): the time and length of a past run, from a backup; it replaces no later beat
     -->
     <method name="Beat">
