@@ -1,5 +1,5 @@
 # Not tried against an account.
-title: Zenduty
+title: Xurrent IMR, formerly Zenduty
 docs: https://zenduty.com/docs/generic-integration/
 fields:
   url: {help: Generic Integration's address, secret: true}
