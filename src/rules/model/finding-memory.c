@@ -143,6 +143,8 @@ FindingKey finding_key(const char *marks, const char *text) {
 bool finding_has_mark(const char *marks, FindingKey key, FindingMark mark) {
         g_autoptr(GArray) entries = parse(marks);
 
+        if (mark == FINDING_COVERED) /* the user has seen only this member of the family */
+                key.stands_for_family = false;
         for (unsigned i = 0; i < entries->len; i++)
                 if (matches(entry_at(entries, i), key) && (entry_at(entries, i)->number & mark))
                         return true;

@@ -9,7 +9,8 @@
  *
  * Findings that differ only in numbers are a family. "/data2 is full" is another failure than "/data1 is
  * full", but "session-124.scope" is no news after a hundred others. So the first three of a family in an
- * incident stand for themselves, and each later one is a repeat of all the others. */
+ * incident stand for themselves, and each later one is a repeat of all the others. A family shares only the
+ * limit on repeats. An acknowledgement covers each finding by its own text. */
 
 #include "base/usec.h"
 
