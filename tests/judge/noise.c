@@ -28,7 +28,9 @@ typedef struct Noise {
 #define EVERY(minutes) .every = MINUTES(minutes), .times = SHIFT / MINUTES(minutes)
 #define TURNS(minutes) FROM_TO(0, minutes), EVERY(2 * (minutes))
 #define PILES_UP 0, SHIFT, EVERY(5), .piles_up = true
-#define FOR_NUMBERS { 8 + NEW_NUMBERS, NEW_NUMBERS, NEW_NUMBERS }
+/* An acknowledgement covers no new number, so each later level learns of one once an hour. The first level
+ * never knows less than either of them. */
+#define FOR_NUMBERS { 2 * (8 + 1) + NEW_NUMBERS, 8 + NEW_NUMBERS, 8 + NEW_NUMBERS }
 #define TIMER "backup.service: exit status 1"
 #define FIGURE "the mail queue has # messages"
 
