@@ -252,6 +252,7 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
                 return g_strdup("the server is reporting again");
         case NOTED_CHECK_REMOVED:
         case NOTED_CHECK_DISABLED:
+        case NOTED_ANONYMOUS:
         case _NOTE_FLAG_MAX:
                 break;
         }
