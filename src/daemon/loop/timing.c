@@ -31,6 +31,7 @@ static const struct {
         { "calm", &current.rules.calm },
         { "behind", &current.rules.behind },
         { "alert-failing", &current.rules.alert_failing },
+        { "rejected", &current.rules.rejected },
         { "cannot-probe", &current.rules.cannot_probe },
         { "node-silent", &current.rules.node_silent },
         { "no-quorum", &current.rules.no_quorum },
