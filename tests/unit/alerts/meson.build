@@ -10,6 +10,7 @@ unit_tests += [
         ['alerts-outcomes', files('test-outcomes.c'), pure_dep],
         ['alerts-precedence', files('test-precedence.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
+        ['alerts-rejected', files('test-rejected.c'), cluster_dep],
         ['alerts-reports', files('test-reports.c'), pure_dep],
         ['alerts-rests', files('test-rests.c'), [pure_dep, declare_dependency(link_args: '-Wl,--wrap=rests_note')]],
         ['alerts-shared', files('test-shared.c'), cluster_dep],
