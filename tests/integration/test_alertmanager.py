@@ -36,16 +36,22 @@ class Alertmanager:
                       "routes": routes},
             "receivers": [{"name": "hook", "webhook_configs": [{"url": self.receiver.url}]},
                           *({"name": route["receiver"]} for route in routes)]}))
-        process = subprocess.Popen(
-            [PROGRAM, f"--config.file={config}", f"--storage.path={cluster.base / 'alertmanager'}", "--log.level=warn",
-             f"--web.listen-address={address}", "--cluster.listen-address="], preexec_fn=die_with_parent)
-        cluster.cleanup.callback(process.wait)
-        cluster.cleanup.callback(process.kill)
+        self.command = [PROGRAM, f"--config.file={config}", f"--storage.path={cluster.base / 'alertmanager'}",
+                        "--log.level=warn", f"--web.listen-address={address}", "--cluster.listen-address="]
+        cluster.cleanup.callback(self.stop)
+        self.start()
+
+    def start(self):
+        self.process = subprocess.Popen(self.command, preexec_fn=die_with_parent)
         wait_for("Alertmanager answers", self.is_ready)
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait()
 
     def is_ready(self):
         with contextlib.suppress(OSError):
-            return self.alerts() == []
+            return self.alerts() is not None
         return False
 
     def alerts(self, posted=None, matching=None):
@@ -120,6 +126,24 @@ def test_no_alert_is_left_after_a_tag_is_edited():
         wait_for("no alert is left", lambda: manager.alerts() == [])
         target.status = 503
         assert wait_for("the next DOWN fires", manager.alerts)[0]["labels"]["tags"] == ",staging,"
+    return None
+
+
+def test_an_outage_fires_again_after_a_restart():
+    if not PROGRAM:
+        return "needs prometheus-alertmanager"
+    with Cluster(1, timing="confirm-delay=200ms,grace=0,calm=4s") as cluster:
+        manager = Alertmanager(cluster)
+        target, labels = begin_tagged_outage(cluster, manager)
+        cluster.nodes[0].quctl("ack", "shop")
+        wait_for("it is refreshed", lambda: "STILL DOWN" in manager.alerts()[0]["annotations"]["summary"])
+        assert not manager.notified("firing", "STILL DOWN") or not manager.notified("firing", "DOWN"), "told twice"
+
+        manager.stop()
+        manager.start()
+        assert wait_for("it fires again", manager.alerts)[0]["labels"] == labels
+        target.status = 200
+        wait_for("no alert is left", lambda: manager.alerts() == [])
     return None
 
 

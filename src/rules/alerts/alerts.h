@@ -44,7 +44,7 @@ bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice);
 
 /* Whether there is an enabled alert, and each one is retrying a message about a check that was made at
- * `since` or earlier. A message that has failed permanently does not count: the next one may arrive. */
+ * `since` or earlier. A message that was rejected does not count: see alerts/untold.h. */
 bool alerts_are_all_retrying(const Value *value, usec_t since);
 
 /* For `quctl check test`: an uncommitted notification about a simulated transition of a real check (copied).

@@ -2,6 +2,7 @@
 #include "alerts/change-warnings.h"
 
 #include "alerts/alerts.h"
+#include "alerts/stranded.h"
 #include "alerts/taken-warnings.h"
 #include "base/limits.h"
 #include "base/list.h"
@@ -81,7 +82,13 @@ static void warn_of_losses(
                 const Value *before, const Document *old, const Document *after, GPtrArray *warnings) {
         FOREACH (const Alert, alert, old->alerts) {
                 const size_t n = change_n_dropped(before, after, alert->id);
+                Diagnostic *stranded = alert_is_per_incident(alert)
+                                                       ? stranded_incidents_warning(before, alert,
+                                                                         document_alert(after, alert->id))
+                                                       : NULL;
 
+                if (stranded)
+                        g_ptr_array_add(warnings, stranded);
                 if (n > 0)
                         g_ptr_array_add(warnings,
                                         diagnostic_new(0, 0, /* field= */ NULL,

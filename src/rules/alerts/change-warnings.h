@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What users must know about a change of the configuration: the pending notifications that it drops, and
- * the warnings that it causes (config/warnings.h). */
+/* What users must know about a change of the configuration: the pending notifications that it drops, the
+ * incidents that it leaves open, and the warnings that it causes (config/warnings.h). */
 
 #include "cluster/value.h"
 #include "config/diagnostic.h"

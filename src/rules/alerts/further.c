@@ -4,9 +4,11 @@
 #include "alerts/silence.h"
 #include "alerts/waits.h"
 #include "alerts/worse.h"
+#include "config/preset.h"
 #include "model/beat.h"
 #include "model/findings.h"
 #include "model/item-note.h"
+#include "model/level.h"
 #include "model/reason.h"
 
 /* NULL: the check's last beat has no findings. */
@@ -141,6 +143,27 @@ RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *
         return holds->now < next.delay_end ? OUTCOME_FURTHER_AWAITS_DELAY : OUTCOME_FURTHER_FAILURE;
 }
 
+static bool has_untold_failure(
+                Holds *holds, const Incident *incident, const Check *check, const IncidentAlert *sent) {
+        const Beat *beat = beat_with_findings(holds->value, check);
+        g_autoptr(GPtrArray) untold = NULL;
+        Silence silence;
+
+        if (silence_find(holds, incident, check, &silence))
+                return silence_is_untold(holds->value, incident, &silence, sent);
+        untold = beat ? untold_findings(holds, check, beat, sent) : NULL;
+        FOREACH (const ListedFinding, finding, untold)
+                if (!worse_is_covered(incident, key_of(incident, finding)))
+                        return true;
+        return false;
+}
+
+bool further_failure_calls(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
+        return value_level(holds->value) >= LEVEL_2_1 && has_untold_failure(holds, incident, check, sent) &&
+               alert_is_on_call(alert);
+}
+
 static void explain(const Holds *holds, NoticeItem *item, Reason *reason_consumed) {
         g_autoptr(GPtrArray) reasons = reasons_new();
 
@@ -193,6 +216,13 @@ static void tell_findings(Holds *holds, const Incident *incident, const Check *c
         }
         sent->told_findings = findings_newest(beat->findings);
         explain(holds, item, beat_failure(beat));
+}
+
+void further_failure_mention(const Holds *holds, const Check *check, NoticeItem *item) {
+        const Beat *beat = beat_with_findings(holds->value, check);
+
+        if (beat)
+                explain(holds, item, beat_failure(beat));
 }
 
 void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent, NoticeItem *item) {

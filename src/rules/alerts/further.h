@@ -21,7 +21,11 @@
  *
  * The changing output of an ordinary job is no further failure. The host's silence is one, but has no such
  * limit: alerts/silence.h. If the host returns with findings, no RECOVERED says that it runs again. So each
- * alert that was told of the silence gets one STILL DOWN, whatever the limit or an acknowledgement. */
+ * alert that was told of the silence gets one STILL DOWN, whatever the limit or an acknowledgement.
+ *
+ * An on-call service calls no one for an update. So it gets DOWN instead of STILL DOWN, at the same time and
+ * with a new key. MOVED then ends the old incident: alerts/shared.h. The return of the host, or of an
+ * acknowledged finding, is only an update. */
 
 #include "alerts/rules.h"
 
@@ -29,6 +33,12 @@
 RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent, RuleResult *details);
 
+/* Whether the alert is for an on-call service, and lacks a failure that deserves a new incident. */
+bool further_failure_calls(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent);
+
+/* Gives the item the latest findings. They still count as untold. */
+void further_failure_mention(const Holds *holds, const Check *check, NoticeItem *item);
 /* For a DOWN or STILL DOWN about an open outage: gives the item the silence or the latest findings, which
  * the votes may still lack, and notes in `sent` what the alert now knows. */
 void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent, NoticeItem *item);

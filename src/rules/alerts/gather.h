@@ -14,7 +14,10 @@ typedef struct Due {
         const Record *record;      /* the incident; for NOTICE_UP, the status */
         const Check *check;        /* NULL: there is none */
         const IncidentAlert *sent; /* the alert's committed entry in the incident; NULL: none */
+        bool is_further;           /* this DOWN calls again, for a further failure: alerts/further.h */
         Opens opens;
+        unsigned group;   /* with OPENS_SHARED: the events with the same number share an incident */
+        const char *lead; /* the first tag of the incident that it opens; NULL: as in its checks */
 } Due;
 
 /* The alert's entry in the incident, to be changed. It is added if it is missing. */

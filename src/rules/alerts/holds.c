@@ -24,6 +24,7 @@ const RuleTiming rule_timing_default = {
         .reboot = 10 * USEC_PER_MINUTE,
         .heartbeat_url = USEC_PER_MINUTE,
         .alert_failing = ALERT_FAILING_USEC,
+        .rejected = 15 * USEC_PER_MINUTE,
         .cannot_probe = CANNOT_PROBE_USEC,
         .untried_max = BACKLOG_UNTRIED_MAX,
 };

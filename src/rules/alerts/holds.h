@@ -21,6 +21,7 @@ typedef struct RuleTiming {
         usec_t calm;            /* 10 min: an incident reopens if its check goes down again earlier */
         usec_t behind;          /* 1 h: the longest hold by a dependency */
         usec_t alert_failing;   /* 10 min: then an alert that fails is reported */
+        usec_t rejected;        /* 15 min: then a rejected DOWN is retried */
         usec_t cannot_probe;    /* 10 min: then a check without a verdict is reported */
         usec_t node_silent;     /* 1 min: then the other nodes vote that a node is down */
         usec_t no_quorum;       /* 5 min without a master: then a node sends NO QUORUM */

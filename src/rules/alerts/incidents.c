@@ -115,12 +115,13 @@ static void set_phase(
         incident->transition->check = check_for_message(check ?: old->check);
 }
 
-static char *make_id(const char *subject_id, const char *kind, uint64_t number) {
+/* The result must fit the ID of a record. And the ID of an alert may be its name: alerts/anonymous.h. */
+static char *make_id(const char *subject_id, IncidentKind kind, uint64_t number) {
         g_autofree char *hash = NULL;
 
-        if (strlen(subject_id) > NAME_MAX_BYTES / 2) /* the result must fit the ID of a record */
+        if (strlen(subject_id) > NAME_MAX_BYTES / 2 || kind == INCIDENT_ALERT)
                 subject_id = hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, subject_id, -1);
-        return g_strdup_printf("%s%s-%" G_GUINT64_FORMAT, subject_id, kind, number);
+        return g_strdup_printf("%s%s-%" G_GUINT64_FORMAT, subject_id, incident_kind_to_phrase(kind), number);
 }
 
 static Incident *open_incident(const Value *value, IncidentKind kind, const Check *check,
@@ -130,7 +131,7 @@ static Incident *open_incident(const Value *value, IncidentKind kind, const Chec
         /* An earlier incident with that number may still wait for its last message. */
         do {
                 g_free(incident->id);
-                incident->id = make_id(check->id, incident_kind_to_phrase(kind), number++);
+                incident->id = make_id(check->id, kind, number++);
         } while (value_find(value, RECORD_INCIDENT, incident->id));
         incident->kind = kind;
         incident->since = transition_began(transition);

@@ -2,10 +2,11 @@
 #include "alerts/inherited.h"
 
 #include "alerts/incidents.h"
+#include "alerts/kept-tags.h"
 #include "base/limits.h"
 #include "wording/opening.h"
 
-/* Alertmanager ends an incident only if it gets the labels of the DOWN again. */
+/* A service may end an incident only if it gets the labels or the tags of the DOWN again. */
 static void restore_openings(const Holds *holds, Incident *incident) {
         FOREACH (IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
@@ -16,6 +17,8 @@ static void restore_openings(const Holds *holds, Incident *incident) {
                         continue;
                 opening_apply(alert, sent, &down, /* is_first= */ true, /* tags= */ NULL);
                 (void) opening_free(down.opening);
+                if (known && !sent->tags && alert_keeps_tags(holds->value, alert))
+                        sent->tags = TAKE_PTR(known->tags);
                 if (!known || !sent->opening) /* `known` is from cluster/plan-history.c */
                         continue;
                 if (known->target)

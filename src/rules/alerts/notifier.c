@@ -5,12 +5,15 @@
 
 #include "alerts/account.h"
 #include "alerts/alerts.h"
+#include "alerts/further.h"
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
 #include "alerts/inherited.h"
 #include "alerts/instability.h"
 #include "alerts/last-evidence.h"
 #include "alerts/missed-beats.h"
+#include "alerts/refresh.h"
+#include "alerts/rejected.h"
 #include "alerts/rests.h"
 #include "alerts/rules.h"
 #include "alerts/shared-openings.h"
@@ -21,6 +24,7 @@
 #include "alerts/worse.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "config/preset.h"
 #include "model/hold.h"
 #include "wording/request.h"
 
@@ -89,6 +93,7 @@ typedef struct Batch {
         const Alert *alert;
         GArray *due;        /* of Due */
         bool is_incomplete; /* an event waits for its confirming round */
+        bool needs_refresh; /* alerts/refresh.h */
         const Record *seen; /* the last incident that was collected */
         AlertFailure failure;
         Together together;
@@ -230,6 +235,15 @@ static void collect_late_down(const Record *record, const Check *check, Batch *b
                 add_due(batch, phase == INCIDENT_CLOSED ? NOTICE_CLOSED : NOTICE_RECOVERED, record, check);
 }
 
+/* If the last new incident has just arrived, its MOVED goes first. That commit causes another pass. */
+static void collect_further_down(Pass *pass, const Record *record, const Check *check, Batch *batch,
+                const IncidentAlert *sent) {
+        if (shared_has_moved(pass->holds->value, batch->alert, sent))
+                return;
+        add_due(batch, NOTICE_DOWN, record, check);
+        g_array_index(batch->due, Due, batch->due->len - 1).is_further = true;
+}
+
 /* The other default alerts are notified of a failing alert. If none of them works, a stand-in is too. */
 static bool needs_stand_in(const Pass *pass, const Incident *failing) {
         FOREACH (const Batch, batch, pass->defaults)
@@ -275,6 +289,9 @@ static void collect_due(Pass *pass, const Record *record, const Check *check, Ba
                 withhold(pass, batch, check, result->event, reason);
         else if (result->event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
                 collect_late_down(record, check, batch);
+        else if (result->message == RULE_UPDATE &&
+                        further_failure_calls(pass->holds, incident, check, batch->alert, sent))
+                collect_further_down(pass, record, check, batch, sent);
         else
                 add_due(batch, result->event, record, check);
 }
@@ -322,6 +339,11 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
         }
         if (shared_has_moved(pass->holds->value, batch->alert, sent)) {
                 add_due(batch, NOTICE_MOVED, record, check);
+                pass->is_due = true;
+        }
+        if (batch->needs_refresh && result.action != RULE_SEND &&
+                        refresh_is_due(pass->holds, incident, check, batch->alert, sent)) {
+                add_due(batch, NOTICE_REMINDER, record, check);
                 pass->is_due = true;
         }
         if (result.action == RULE_HOLD) {
@@ -593,6 +615,7 @@ static void add_batch(Pass *pass, const Alert *alert) {
 
         *batch = (Batch){
                 .alert = alert,
+                .needs_refresh = alert_is_forgetful(alert),
                 .due = g_array_new(FALSE, FALSE, sizeof(Due)),
                 .deferred = g_array_new(FALSE, FALSE, sizeof(Deferred)),
                 .paused = g_array_new(FALSE, FALSE, sizeof(Due)),
@@ -674,6 +697,8 @@ static void run_pass(Pass *pass) {
                 silences_update(pass->holds, pass->delta);
         incidents_update(pass->holds, pass->awake, &by, pass->delta);
         inherited_update(pass->holds, pass->awake, &by, pass->delta);
+        if (delta_is_empty(pass->delta)) /* it may edit the same incidents */
+                rejected_retry(pass->holds, pass->term, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these records */
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/precedence.h"
 
+#include "alerts/anonymous.h"
 #include "config/report-fit.h"
 #include "config/unstable-fit.h"
 
@@ -53,10 +54,16 @@ static bool is_earlier(Precedence *precedence, const Alert *one, const Alert *ot
         return one->after_usec < other->after_usec && traits_of(precedence, other)->escalates;
 }
 
+/* An alert with tags may belong to a customer, who cannot repair what the warning is about. */
+static bool may_take(const Alert *one, const Alert *other) {
+        return !alert_is_for_tags(one) || !other->is_default;
+}
+
 /* As for DOWN, a longer delay of the check makes both alerts one level. */
 bool precedence_takes_expiring(
                 Precedence *precedence, const Check *check, const Alert *one, const Alert *other) {
-        return check->after_usec < other->after_usec && is_earlier(precedence, one, other);
+        return may_take(one, other) && check->after_usec < other->after_usec &&
+               is_earlier(precedence, one, other);
 }
 
 /* Alerts that might misread UNSTABLE are passed over, so they come last. Otherwise only the alerts' own
@@ -65,7 +72,7 @@ bool precedence_takes_unstable(Precedence *precedence, const Alert *one, const A
         const bool one_fits = traits_of(precedence, one)->fit == UNSTABLE_FITS;
         const bool other_fits = traits_of(precedence, other)->fit == UNSTABLE_FITS;
 
-        if (precedence_declines_unstable(precedence, one))
+        if (!may_take(one, other) || precedence_declines_unstable(precedence, one))
                 return false;
         if (one_fits != other_fits)
                 return one_fits;

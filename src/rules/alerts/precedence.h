@@ -5,7 +5,9 @@
  * alert takes them from those with a longer delay.
  *
  * But a delay of up to a minute only skips short outages. So a mail with that delay keeps its warnings
- * beside a chat without one. An on-call or SMS alert does not, because it wakes people. */
+ * beside a chat without one. An on-call or SMS alert does not, because it wakes people.
+ *
+ * An alert with tags takes no warning from a default alert. */
 
 #include "model/alert.h"
 #include "model/check.h"

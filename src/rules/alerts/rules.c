@@ -214,7 +214,9 @@ static RuleOutcome decide_outage(Holds *holds, const Question *q, RuleResult *de
 }
 
 static RuleOutcome decide_certificate(Holds *holds, const Question *q, RuleResult *details) {
-        if (leaves_warning_to_earlier_level(holds, q->incident, q->check, q->alert))
+        const bool needs_correction = q->sent && q->sent->knows && q->sent->repeat;
+
+        if (!needs_correction && leaves_warning_to_earlier_level(holds, q->incident, q->check, q->alert))
                 return OUTCOME_LEFT_TO_EARLIER_LEVEL;
         /* The master that sent the warning may have had a slower clock than the one that found it due. */
         if (needs_no_first_message(q) &&

@@ -4,8 +4,8 @@
 /* Decides how the first messages that are due open their incidents: alerts/shared.h.
  *
  * Up to three checks in 30 seconds get an incident each, at once. Further ones wait until 30 seconds after
- * the third, and share one. If more than three are due at the same moment, they share one at once. Each
- * alert and each kind of incident counts apart. */
+ * the third, and share incidents by their tags (alerts/tag-groups.h). If more than three are due at the same
+ * moment, they share at once. Each alert and each kind of incident counts apart. */
 
 #include "alerts/gather.h"
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/kept-tags.h"
 #include "alerts/shared.h"
 #include "base/limits.h"
 #include "delivery/notices.h"
@@ -76,7 +77,8 @@ static SharedRequest *find_opening(SharedRequests *requests, const Due *due) {
         SharedRequest *found = NULL;
 
         FOREACH (SharedRequest, request, requests->list)
-                if (request->opens && kind_of(&request->first) == kind_of(due))
+                if (request->first.opens == OPENS_SHARED && request->first.group == due->group &&
+                                kind_of(&request->first) == kind_of(due))
                         found = request;
         if (!found || found->n_bytes + n_bytes > SHARED_NAMES_MAX_BYTES)
                 found = add_request(requests, due, /* key= */ NULL);
@@ -84,27 +86,39 @@ static SharedRequest *find_opening(SharedRequests *requests, const Due *due) {
         return found;
 }
 
-static SharedRequest *find_update(SharedRequests *requests, const Due *due, const char *key) {
+static SharedRequest *find_update(
+                SharedRequests *requests, const Due *due, const char *key, const char *tags) {
+        SharedRequest *added;
+
         FOREACH (SharedRequest, request, requests->list)
                 if (g_str_equal(request->key, key) && wordings[request->first.event].event_class ==
                                                                       wordings[due->event].event_class)
                         return request;
-        return add_request(requests, due, key);
+        added = add_request(requests, due, key);
+        added->notice->tags = g_strdup(tags);
+        return added;
+}
+
+/* The service would take the incident's own ID for an update, or a MOVED that is still due would end it. */
+static bool needs_new_key(const Due *due) {
+        return due->is_further || (due->sent && g_strcmp0(due->sent->moved_from, due->record->id) == 0);
 }
 
 SharedRequest *shared_requests_find(SharedRequests *requests, const Due *due) {
         const IncidentAlert *sent;
-        const char *key;
 
         if (due->opens == OPENS_SHARED)
                 return find_opening(requests, due);
+        if (due->opens == OPENS_OWN && needs_new_key(due))
+                return add_request(requests, due, /* key= */ NULL);
         if (due->opens == OPENS_OWN || due->event == NOTICE_UP)
                 return NULL;
         sent = incident_find_alert(draft_get(requests->draft, due->record), requests->alert->id);
         if (!sent)
                 return NULL;
-        key = due->event == NOTICE_MOVED ? sent->moved_from : sent->shared;
-        return key ? find_update(requests, due, key) : NULL;
+        if (due->event == NOTICE_MOVED)
+                return find_update(requests, due, sent->moved_from, sent->moved_tags);
+        return sent->shared ? find_update(requests, due, sent->shared, sent->tags) : NULL;
 }
 
 static void set_text(char **member, const char *text) {
@@ -115,19 +129,25 @@ static void set_text(char **member, const char *text) {
 void shared_note_sent(IncidentAlert *sent, const Due *due, const char *key, const Notice *notice) {
         if (due->event == NOTICE_MOVED) {
                 set_text(&sent->moved_from, NULL);
+                set_text(&sent->moved_tags, NULL);
                 set_text(&sent->moved_by, NULL);
                 return;
         }
         if (due->opens != OPENS_NOTHING) {
-                if (sent->shared)
-                        set_text(&sent->moved_from, sent->shared);
+                if (sent->shared || due->is_further) {
+                        set_text(&sent->moved_from, sent->shared ?: due->record->id);
+                        set_text(&sent->moved_tags, sent->tags);
+                }
+                set_text(&sent->tags, NULL); /* until kept_tags_open() */
                 shared_leave(sent);
                 set_text(&sent->shared, key);
         }
         if (sent->moved_from && notice_event_begins(due->event))
                 set_text(&sent->moved_by, notice->id);
-        if (!sent->knows)
+        if (!sent->knows) {
                 shared_leave(sent);
+                set_text(&sent->tags, NULL);
+        }
 }
 
 /* ---- finishing ---- */
@@ -150,6 +170,7 @@ static Notice *take_end(SharedRequests *requests, SharedRequest *request) {
         Notice *end = requests->make(request->first.record, requests->userdata);
 
         g_ptr_array_extend_and_steal(end->items, TAKE_PTR(request->notice->items));
+        end->tags = TAKE_PTR(request->notice->tags);
         return end;
 }
 
@@ -157,8 +178,11 @@ void shared_requests_finish(SharedRequests *requests, Delta *delta) {
         g_autoptr(GHashTable) members = NULL;
 
         FOREACH (SharedRequest, request, requests->list) {
-                if (request->opens)
+                if (request->opens) {
                         note_size(requests, request->notice);
+                        kept_tags_open(requests->value, requests->alert, request->notice,
+                                        request->first.lead, requests->draft);
+                }
                 if (!is_end(request)) {
                         notices_put_new(requests->value, delta, requests->alert, TAKE_PTR(request->notice));
                         continue;

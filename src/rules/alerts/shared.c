@@ -38,7 +38,8 @@ GHashTable *shared_members_new(const Value *value, const Draft *draft) {
                 FOREACH (const IncidentAlert, sent, incident->alerts) {
                         if (sent->shared)
                                 add_member(get_members(table, sent->shared), incident, sent);
-                        if (sent->moved_from)
+                        /* Other alerts have the incident's own ID too, and other checks do not. */
+                        if (sent->moved_from && !g_str_equal(sent->moved_from, incident->id))
                                 get_members(table, sent->moved_from)->n_moving++;
                 }
         }

@@ -3,10 +3,11 @@
 
 /* Lets the checks of one fault share an incident in an on-call service (docs/notification-rules.md).
  *
- * alerts/rules.h decides each event for each check, as for any alert. Three files map these events to
+ * alerts/rules.h decides each event for each check, as for any alert. Four files map these events to
  * requests:
  *
- *   shared-openings.c   which checks get an incident each, which wait, and which share a new key
+ *   shared-openings.c   which checks get an incident each, which wait, and which may share a new key
+ *   tag-groups.c        which of these share one
  *   shared-requests.c   the requests about a key, of which an end leaves only with the last check
  *   shared.c            which checks have a key, and when those that stay down move to a new incident
  *
@@ -18,7 +19,10 @@
  *   10:15   web is still down           a round confirms it, and "DOWN web" opens a new incident
  *   then    the service has taken that  MOVED resolves K
  *
- * If the service refuses the new incident, K stays open until web recovers. */
+ * If the service refuses the new incident, K stays open until web recovers.
+ *
+ * A server with a further failure moves in the same way, also from an incident of its own:
+ * alerts/further.h. */
 
 #include "alerts/holds.h"
 #include "cluster/draft.h"

@@ -39,14 +39,21 @@ static size_t label_size(const Check *check) {
 /* What the incidents keep for this alert beyond PAIR_BYTES. The tags in notifications count against their
  * own limit. */
 static size_t identities_size(const Document *document, const Alert *alert) {
-        const bool has_label = alert->preset && strstr(alert->preset, ".Opening.Tags");
+        const bool shares = alert_shares_incidents(alert);
         size_t size = 0;
 
-        if (!has_label && !alert_shares_incidents(alert))
+        if (!alert_is_per_incident(alert) && !alert_labels_opening(alert))
                 return 0;
-        FOREACH (const Check, check, document->checks)
-                if (!check->disabled && alert_applies(alert, check))
-                        size += has_label ? label_size(check) : SHARED_BYTES;
+        FOREACH (const Check, check, document->checks) {
+                size_t label;
+
+                if (check->disabled || !alert_applies(alert, check))
+                        continue;
+                label = label_size(check);
+                if (shares && label > 0)
+                        label = MAX(label, OUTAGE_JOINED_TAGS_BYTES);
+                size += label + (shares ? SHARED_BYTES : 0);
+        }
         return size;
 }
 

@@ -9,6 +9,9 @@
 /* The pending notifications in such a message: NOTICES_MAX_BYTES, quoted. */
 #define OUTAGE_NOTICES_BYTES (19 * 1024 * 1024)
 
+/* The label that each check of a full shared incident keeps, if their tags differ: alerts/kept-tags.h. */
+#define OUTAGE_JOINED_TAGS_BYTES ((size_t) 256)
+
 /* The size of that message, for probe details of a usual length. */
 size_t outage_size(const Document *document);
 

@@ -390,15 +390,26 @@ int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnosti
         return preset_parse(alert->type_name, stored_text(alert), ret, ret_tree, reterr);
 }
 
-bool alert_shares_incidents(const Alert *alert) {
+bool alert_is_on_call(const Alert *alert) {
         _cleanup_(preset_freep) Preset *preset = NULL;
 
         /* Parsing is slow, and most presets lack the key. */
-        if (!alert_is_per_incident(alert) || alert->separate ||
-                        !strstr(stored_text(alert), "shares_incidents"))
+        if (!alert_is_per_incident(alert) || !strstr(stored_text(alert), "shares_incidents"))
                 return false;
         return preset_of_alert(alert, &preset, /* ret_tree= */ NULL, /* reterr= */ NULL) >= 0 &&
                preset->shares_incidents;
+}
+
+bool alert_shares_incidents(const Alert *alert) {
+        return !alert->separate && alert_is_on_call(alert);
+}
+
+bool alert_labels_opening(const Alert *alert) {
+        return alert->preset && strstr(alert->preset, ".Opening.Tags");
+}
+
+bool alert_is_forgetful(const Alert *alert) {
+        return alert_is_per_incident(alert) && strstr(stored_text(alert), "/api/v2/alerts");
 }
 
 static int compare_names(const void *a, const void *b) {

@@ -24,8 +24,15 @@ int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tr
 /* The preset that is stored with the alert, or else the built-in one. */
 int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr);
 
-/* Whether its preset lets checks share an incident, and the alert does not decline that. */
+/* Whether its service calls a person for a new incident, and for no update. Such a preset lets checks share
+ * an incident. */
+bool alert_is_on_call(const Alert *alert);
+/* The same, unless the alert declines to share. */
 bool alert_shares_incidents(const Alert *alert);
+/* Whether its preset has .Opening.Tags. */
+bool alert_labels_opening(const Alert *alert);
+/* Whether it posts to the API of Alertmanager, which keeps its alerts only in memory. */
+bool alert_is_forgetful(const Alert *alert);
 
 bool preset_pattern_matches(const PresetField *field, const char *value);
 bool preset_is_literal(const Tree *scalar); /* a number, true, false or null in JSON */

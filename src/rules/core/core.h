@@ -140,7 +140,7 @@ const Verdict *core_verdict(const Core *core);     /* votes and rounds, for `sta
 const ClusterClock *core_clock(const Core *core);
 bool core_is_master(const Core *core, Instant now);
 const char *core_heartbeat_problem(const Core *core); /* why no node can call heartbeat_url, or NULL */
-/* Whether the master leaves heartbeat_url uncalled, because no alert can deliver. */
+/* Whether the master leaves heartbeat_url uncalled, because notifications do not arrive. */
 bool core_heartbeat_is_stopped(const Core *core, usec_t realtime_usec);
 /* Of StatusNote: the last note of each thread that is open on a status page, oldest first; consumed. */
 void core_set_open_notes(Core *core, GPtrArray *notes);

@@ -3,11 +3,13 @@
 /* The master calls heartbeat_url once a minute. If that fails, it asks one node after the other. A call is
  * the probe of an HTTP check that is not in the cluster state.
  *
- * While no alert can deliver, the outside service is the last way to reach a person. So the calls stop. */
+ * While no alert can deliver, or no one learns that a DOWN has failed, the outside service is the last way
+ * to reach a person. So the calls stop. */
 
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/untold.h"
 #include "base/text.h"
 #include "core/state.h"
 #include "model/proxy.h"
@@ -204,6 +206,8 @@ const char *core_heartbeat_problem(const Core *core) {
 }
 
 bool core_heartbeat_is_stopped(const Core *core, usec_t realtime_usec) {
-        return core->heartbeat.url &&
+        if (!core->heartbeat.url)
+                return false;
+        return outage_is_untold(core->value) ||
                alerts_are_all_retrying(core->value, usec_sub(realtime_usec, core->timing.alert_failing));
 }

@@ -79,8 +79,14 @@ static bool skips_pause(AttemptResult result) {
         return result == ATTEMPT_REFUSED || result == ATTEMPT_UNREACHED || result == ATTEMPT_NEEDS_EDIT;
 }
 
-static void recipient_refuse(Recipient *recipient) {
+/* A refusal begins the pause before a DOWN is retried. */
+static void mark_refused(Recipient *recipient) {
         recipient->state = DELIVERY_REFUSED;
+        recipient->pauses++;
+}
+
+static void recipient_refuse(Recipient *recipient) {
+        mark_refused(recipient);
         g_clear_pointer(&recipient->tried, g_strfreev);
 }
 
@@ -90,11 +96,26 @@ static bool is_redirected_too_often(const Recipient *recipient) {
         return recipient->redirects >= REDIRECTED_ATTEMPTS_MAX;
 }
 
+bool recipient_is_rejected(const Recipient *recipient) {
+        return recipient->state == DELIVERY_REFUSED && !is_redirected_too_often(recipient);
+}
+
+/* The retry of a rejected DOWN never pauses while it is pending, because later messages about its check
+ * would wait for it. If a busy server ends it early, the next retry begins with the next node. */
+static void recipient_fail_again(Recipient *recipient, const AttemptOutcome *outcome) {
+        if (!retry_node(outcome->able, /* master= */ NULL, recipient->tried, /* master_last= */ false))
+                recipient_refuse(recipient);
+        else if (!skips_pause(outcome->result) || outcome->may_have_arrived)
+                mark_refused(recipient);
+}
+
 static void recipient_fail(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 usec_t realtime_usec) {
         uint64_t pause = recipient->pauses + !outcome->is_early;
 
         add_tried(recipient, outcome);
+        if (recipient->was_rejected)
+                return recipient_fail_again(recipient, outcome);
         if (is_redirected_too_often(recipient))
                 return recipient_refuse(recipient);
         if (outcome->may_have_arrived) /* the next node would repeat the work at once */
@@ -107,7 +128,7 @@ static void recipient_fail(const Notice *notice, Recipient *recipient, const Att
                 return;
         }
         if (refused_or_no_answer(recipient, outcome))
-                recipient->state = DELIVERY_REFUSED;
+                mark_refused(recipient);
         else /* A server may ban clients that repeat a wrong password. */
                 plan_retry(notice, recipient, outcome,
                                 recipient_needs_edit(recipient) ? RETRY_RARELY : pause, realtime_usec);
@@ -115,13 +136,17 @@ static void recipient_fail(const Notice *notice, Recipient *recipient, const Att
 }
 
 bool recipient_begin_again(Recipient *recipient) {
-        if (recipient->state != DELIVERY_OWED ? recipient->met == 0 : recipient->attempts == 0)
+        const bool pauses_retry = recipient_is_rejected(recipient) && recipient->pauses > 0;
+        const bool is_pending = recipient->state == DELIVERY_OWED;
+
+        if (is_pending ? recipient->attempts == 0 : recipient->met == 0 && !pauses_retry)
                 return false;
         g_clear_pointer(&recipient->tried, g_strfreev);
         g_clear_pointer(&recipient->refused, g_strfreev);
         recipient->met = 0;
         recipient->pauses = 0;
-        recipient->redirects = 0;
+        if (is_pending) /* otherwise they say why it must not be retried */
+                recipient->redirects = 0;
         recipient->pause_end = 0;
         recipient->retry_at = 0;
         return true;

@@ -47,7 +47,7 @@ typedef struct FinishedAttempt {
  * A refusal is final only once every live node that can send was refused, because one node may be blocked or
  * have a wrong credential. Until then the next node tries at once. A node without an answer for 35 minutes
  * counts as unable to send. ATTEMPT_NEEDS_EDIT is retried every 15 minutes, and at once after an edit. A
- * notification expires after GIVE_UP_USEC.
+ * notification expires after GIVE_UP_USEC. alerts/rejected.h makes a rejected DOWN pending again.
  *
  * Recipient.in_doubt is set if any attempt may have arrived. That includes every change of term, because a
  * master may have died before reporting an attempt.
@@ -62,5 +62,7 @@ Delta *alerts_on_outcomes(const Value *value, FinishedAttempt *const *attempts, 
 void recipient_settle_alone(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 usec_t realtime_usec);
 
+/* Whether the service has rejected the message. A receiver that keeps redirecting may have it instead. */
+bool recipient_is_rejected(const Recipient *recipient);
 /* Whether a recent attempt ended with ATTEMPT_NEEDS_EDIT. */
 bool recipient_needs_edit(const Recipient *recipient);

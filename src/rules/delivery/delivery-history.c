@@ -59,6 +59,10 @@ static bool is_owed(const DeliveryReport *report) {
         return g_strcmp0(report->result, delivery_state_to_string(DELIVERY_OWED)) == 0;
 }
 
+static bool is_delivered(const DeliveryReport *report) {
+        return g_strcmp0(report->result, delivery_state_to_string(DELIVERY_DELIVERED)) == 0;
+}
+
 static void take_text(char **to, char **from) {
         g_free(*to);
         *to = TAKE_PTR(*from);
@@ -69,6 +73,8 @@ void delivery_report_merge(DeliveryReport *report, DeliveryReport *other) {
 
         if (is_owed(report) == is_owed(other))
                 is_newer = other->attempts > report->attempts;
+        if (is_delivered(other) && !is_delivered(report)) /* also after a rejection */
+                is_newer = true;
         if (is_newer)
                 take_text(&report->result, &other->result);
         if (is_newer || (other->attempts == report->attempts && other->retry_at > 0 && is_owed(report)))

@@ -197,6 +197,16 @@ bool notice_begins_open_incident(const Value *value, const Notice *notice) {
         return false;
 }
 
+bool notice_item_is_present_down(const Value *value, const Notice *notice, const NoticeItem *item) {
+        const Incident *incident = item->event == NOTICE_DOWN
+                                           ? value_object(value, RECORD_INCIDENT, item->incident)
+                                           : NULL;
+        const IncidentAlert *sent = incident ? incident_find_alert(incident, notice->alert_id) : NULL;
+
+        return sent && incident->phase == INCIDENT_OPEN && sent->knows && !sent->repeat &&
+               sent->down_at == notice->created;
+}
+
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id) {
         size_t n, n_kept = added_id ? 1 : 0;
         size_t max = notices_are_too_large(value) ? 1 : NOTICES_FAILED_KEPT;

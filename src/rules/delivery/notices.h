@@ -33,8 +33,10 @@ bool notice_is_warning(const Notice *notice);
 bool notice_is_overtaken(const Value *value, const Notice *notice);
 /* Whether it began an incident of a check that has not yet ended for its alert, and no repeat is due. */
 bool notice_begins_open_incident(const Value *value, const Notice *notice);
-/* Forgets failed attempts. A pending notification is retried at once, and a final failure no longer marks
- * the alert as failing. Returns false if there was nothing to forget. */
+/* Whether the item is the DOWN by which the alert knows an outage, and the check is still down. */
+bool notice_item_is_present_down(const Value *value, const Notice *notice, const NoticeItem *item);
+/* Forgets failed attempts. A pending notification or a rejected DOWN is retried at once, and a final
+ * failure no longer marks the alert as failing. Returns false if there was nothing to forget. */
 bool recipient_begin_again(Recipient *recipient);
 
 /* Consumes the notification. Stores it, or deletes it if it is no longer needed. */

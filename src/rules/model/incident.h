@@ -49,13 +49,15 @@ typedef struct IncidentAlert {
         bool maintenance;
         char *behind;     /* the name of a dependency */
         Opening *opening; /* while it knows, if its preset needs it */
-        /* While it knows the incident by a key that other checks have too: alerts/shared.h. */
+        char *tags;       /* while it knows, for all requests: alerts/kept-tags.h */
+        /* While it knows the incident by a key that is not its ID: alerts/shared.h. */
         char *shared;
         uint64_t shared_size; /* how many checks had the key; the smallest number among them counts */
         usec_t shared_left;   /* when one of them last left; the latest time among them counts */
         bool moves;           /* it needs a new incident, because the others have left */
         /* From such a move until the new incident has been opened. */
-        char *moved_from; /* the former key */
+        char *moved_from; /* the former key, or the incident's ID */
+        char *moved_tags; /* the former tags */
         char *moved_by;   /* the ID of the notification that opens the new incident */
         /* Time down that does not count for the delay of its first DOWN: alerts/waits.h. */
         usec_t time_held;

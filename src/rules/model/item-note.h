@@ -60,6 +60,8 @@ typedef enum NoteFlag {
         NOTED_REPORTS_AGAIN, /* alerts/further.h */
         /* EXPIRING */
         NOTED_REDIRECT_TARGET, /* subject: redirect_certificate_text(), which also names a CA certificate */
+        /* about another alert; it has no phrase */
+        NOTED_ANONYMOUS, /* alerts/anonymous.h */
         _NOTE_FLAG_MAX
 } NoteFlag;
 

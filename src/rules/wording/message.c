@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/item-note.h"
 #include "wording/template-rules.h"
 #include "wording/texts.h"
 #include "wording/wording.h"
@@ -54,6 +55,18 @@ static char **find_replied(const Notice *notice, const char *cluster_id) {
         return (char **) g_ptr_array_free(TAKE_PTR(ids), /* free_segment= */ FALSE);
 }
 
+/* The ID of an alert may be its name. */
+static void hide_anonymous_ids(Notice *notice) {
+        FOREACH (NoticeItem, item, notice->items) {
+                char *id = item->transition->check->id;
+
+                if (!id || !item_note_has(item, NOTED_ANONYMOUS))
+                        continue;
+                item->transition->check->id = hash_of(id, SHORT_ID_CHARS);
+                g_free(id);
+        }
+}
+
 static Message *make_without_texts(const Notice *notice, const char *cluster_id,
                 const char *subject_template, const char *body_template) {
         Message *message = message_new();
@@ -69,7 +82,9 @@ static Message *make_without_texts(const Notice *notice, const char *cluster_id,
         message->notice = notice_copy(&(Notice){ .alert_name = notice->alert_name,
                         .items = notice->items,
                         .zones = notice->zones,
-                        .private_url = notice->private_url });
+                        .private_url = notice->private_url,
+                        .tags = notice->tags });
+        hide_anonymous_ids(message->notice);
         message->subject_template = g_strdup(subject_template);
         message->body_template = g_strdup(body_template);
         return message;

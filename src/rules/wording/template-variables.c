@@ -172,32 +172,8 @@ void message_context_link_to_list(MessageContext *context, const Message *messag
                 context->context.link = keep_link(context, message->notice, /* item= */ NULL);
 }
 
-static int compare_tags(gconstpointer a, gconstpointer b, gpointer counts) {
-        const char *x = *(const char *const *) a, *y = *(const char *const *) b;
-        const int n_x = GPOINTER_TO_INT(g_hash_table_lookup(counts, x));
-        const int n_y = GPOINTER_TO_INT(g_hash_table_lookup(counts, y));
-
-        if (n_x != n_y)
-                return n_y - n_x;
-        return strcmp(x, y);
-}
-
-/* Opsgenie takes only the first 20 tags, and routes by them. So a tag for each host must not push out the
- * tag of a team, which many checks have. */
-void message_context_join_tags(MessageContext *context, const GPtrArray *items) {
-        g_autoptr(GHashTable) counts = g_hash_table_new(g_str_hash, g_str_equal);
-        g_autoptr(GPtrArray) tags = g_ptr_array_new();
-
-        FOREACH (const NoticeItem, item, items)
-                for (char **p = item->transition->check->tags; p && *p; p++) {
-                        const int n = GPOINTER_TO_INT(g_hash_table_lookup(counts, *p));
-
-                        if (g_hash_table_insert(counts, *p, GINT_TO_POINTER(n + 1)))
-                                g_ptr_array_add(tags, *p);
-                }
-        g_ptr_array_sort_with_data(tags, compare_tags, counts);
-        g_ptr_array_add(tags, NULL);
-        context->check.tags = keep_list(context, (char **) tags->pdata);
+void message_context_set_tags(MessageContext *context, char *const *tags) {
+        context->check.tags = keep_list(context, tags);
 }
 
 static TemplateTime to_time(usec_t when) {

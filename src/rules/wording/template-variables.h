@@ -23,9 +23,8 @@ TemplateContext *message_context_get(const MessageContext *context); /* borrowed
 NoticeEvent message_context_event(const MessageContext *context);    /* of its item */
 /* For a message about several checks: .Link becomes the list of the private view. */
 void message_context_link_to_list(MessageContext *context, const Message *message);
-/* For a shared incident: .Check.Tags becomes the tags that any of these items has, the most frequent
- * first. */
-void message_context_join_tags(MessageContext *context, const GPtrArray *items);
+/* Replaces .Check.Tags by a copy of these. */
+void message_context_set_tags(MessageContext *context, char *const *tags);
 /* Makes a value for a variable. The text lives as long as the context. */
 TemplateString message_context_keep(MessageContext *context, char *text_consumed);
 /* Likewise for a name that is no variable. The `escapes` of the context must still exist. */

@@ -14,6 +14,8 @@
 #include "wording/footer.h"
 #include "wording/note.h"
 #include "wording/reason.h"
+#include "wording/repeats.h"
+#include "wording/tags-label.h"
 #include "wording/template-rules.h"
 #include "wording/time-text.h"
 #include "wording/wording.h"
@@ -664,9 +666,11 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
         char *text = all_shared_lines(writer, lines);
         bool used_template = false;
 
-        if (is_shared(items))
-                message_context_join_tags(context, items);
-        else
+        if (is_shared(items)) {
+                g_auto(GStrv) tags = items_join_tags(items);
+
+                message_context_set_tags(context, tags);
+        } else
                 v->incident = v->id;
         FOREACH (const NoticeItem, item, items)
                 if (wording_is_worse_than_its_verb(item))
@@ -710,7 +714,7 @@ static GHashTable *find_new_incidents(const GPtrArray *items) {
         return pairs;
 }
 
-MessageContext *texts_render(const Message *message, const TextOptions *options) {
+static MessageContext *write_message(const Message *message, const TextOptions *options) {
         _cleanup_(writer_done) Writer writer = {
                 .message = message,
                 .zones = message->notice->zones,
@@ -721,6 +725,7 @@ MessageContext *texts_render(const Message *message, const TextOptions *options)
         const GPtrArray *items = message->notice->items;
         g_autoptr(GPtrArray) sorted = g_ptr_array_new();
         g_autoptr(GPtrArray) lines = g_ptr_array_new();
+        g_autoptr(GPtrArray) named = NULL;
         g_autoptr(GHashTable) pairs = find_new_incidents(items);
 
         assert(items && items->len > 0);
@@ -738,5 +743,25 @@ MessageContext *texts_render(const Message *message, const TextOptions *options)
                         g_ptr_array_add(lines, end);
                 g_ptr_array_add(lines, item);
         }
-        return items->len == 1 ? write_one(&writer, items->pdata[0]) : write_several(&writer, sorted, lines);
+        if (items->len == 1)
+                return write_one(&writer, items->pdata[0]);
+        named = items_for_title(sorted);
+        return write_several(&writer, named, lines);
+}
+
+MessageContext *texts_render(const Message *message, const TextOptions *options) {
+        g_autoptr(GPtrArray) items = items_without_repeated_ends(message->notice->items);
+        Notice notice = *message->notice;
+        Message shown = *message;
+        MessageContext *context;
+
+        notice.items = items;
+        shown.notice = &notice;
+        context = write_message(&shown, options);
+        if (notice.tags) {
+                g_auto(GStrv) tags = tags_label_split(notice.tags);
+
+                message_context_set_tags(context, tags);
+        }
+        return context;
 }

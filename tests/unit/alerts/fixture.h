@@ -60,6 +60,7 @@ static inline Transition *fixture_transition(
 
 /* With these times, each transition is notified at once. */
 static const RuleTiming fixture_timing = { .alert_failing = USEC_INFINITY,
+        .rejected = USEC_PER_DAY,
         .untried_max = BACKLOG_UNTRIED_MAX };
 
 /* All voters find the checks up that have just come up, which confirms a RECOVERED that has waited. */

@@ -129,6 +129,27 @@ static void test_certificate_and_later_level(void) {
         expect(WALL + 30 * MINUTE, "EXPIRING name-0");
 }
 
+static void test_later_level_gets_the_correction(void) {
+        const usec_t end = WALL + 10 * DAY;
+
+        start_with_later_level(NULL);
+        serve(WALL + DAY / 2);
+        expect(WALL, "");
+        expect(WALL + 30 * MINUTE, "EXPIRING name-0");
+        serve(end);
+        expect(WALL + 60 * MINUTE, "EXPIRING name-0");
+        g_assert_nonnull(strstr(last_text, "ends in 9 days"));
+        expect(end - 3 * DAY + 30 * MINUTE, ""); /* it still gets no early warning */
+        expect(end - DAY + 30 * MINUTE, "EXPIRING name-0");
+
+        /* Without a warning, it needs no correction. */
+        start_with_later_level(NULL);
+        serve(WALL + 5 * DAY);
+        expect(WALL, "");
+        serve(end);
+        expect(WALL + DAY, "");
+}
+
 static void test_certificate_without_earlier_level(void) {
         start_with_later_level(NULL);
         fixture_delete(&value, RECORD_ALERT, "first");
@@ -505,6 +526,9 @@ static void test_edit_is_no_delivery(void) {
                 (void) fixture_outcome(&value, fixture_find(value, "pager", NOTICE_DOWN), "webhook",
                                 is_final ? ATTEMPT_REFUSED : ATTEMPT_RETRY, WALL);
                 expect(WALL + DAY, "ALERT FAILING pager-name");
+                if (is_final) /* the retry is rejected too */
+                        (void) fixture_outcome(&value, fixture_find(value, "pager", NOTICE_DOWN), "webhook",
+                                        ATTEMPT_REFUSED, WALL + DAY);
 
                 before = value_ref(value);
                 fixture_put(&value, RECORD_ALERT, fixture_discord("pager", false));
@@ -937,5 +961,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/certificate-no-earlier-level",
                         test_certificate_without_earlier_level);
         g_test_add_func("/alerts/notifier/warning-alone", test_warning_has_its_own_message);
+        g_test_add_func("/alerts/notifier/corrected-certificate", test_later_level_gets_the_correction);
         return g_test_run();
 }

@@ -73,17 +73,36 @@ static void test_change(void) {
                         OPS("after: 5m") CHAT("default: true"), LOSES_BOTH);
         assert_says(OPS("after: 5m") CHAT("default: true, after: 2m"),
                         OPS("after: 5m") CHAT("default: true"), "");
-        assert_says(OPS("after: 5m") CHAT("tags: [a]") WEB("tags: [b]"),
-                        OPS("after: 5m") CHAT("tags: [a]") WEB("tags: [a]"), LOSES_BOTH);
+        assert_says(OPS("after: 5m") CHAT("default: false") WEB("tags: [b]"),
+                        OPS("after: 5m") CHAT("default: false") WEB("alert_ids: [chat]"), LOSES_BOTH);
         assert_says(OPS("after: 5m") WEB("tags: [b]"), OPS("after: 5m") CHAT("tags: [a]") WEB("tags: [b]"),
                         "");
-        assert_says(OPS("after: 5m") WEB("tags: [a], after: 5m"),
-                        OPS("after: 5m") CHAT("tags: [a]") WEB("tags: [a], after: 5m"), LOSES("UNSTABLE"));
+        assert_says(OPS("after: 5m") WEB("after: 5m"),
+                        OPS("after: 5m") CHAT("default: true") WEB("after: 5m"),
+                        LOSES_BOTH); /* for future checks */
+        assert_says(OPS("after: 5m") WEB("alert_ids: [chat], after: 5m"),
+                        OPS("after: 5m") CHAT("default: false") WEB("alert_ids: [chat], after: 5m"),
+                        LOSES("UNSTABLE"));
+}
+
+static void test_tags(void) {
+        char *tags[] = { (char *) "acme", NULL };
+        const Alert customer = { .tags = tags }, later = { .tags = tags, .after_usec = USEC_PER_HOUR };
+        const Alert provider = { .is_default = true, .after_usec = USEC_PER_HOUR };
+        _cleanup_(precedence_freep) Precedence *precedence = precedence_new();
+
+        g_assert_false(precedence_takes_expiring(precedence, &(Check){}, &customer, &provider));
+        g_assert_false(precedence_takes_unstable(precedence, &customer, &provider));
+        g_assert_true(precedence_takes_expiring(precedence, &(Check){}, &customer, &later));
+        g_assert_true(precedence_takes_unstable(precedence, &customer, &later));
+        assert_says(OPS("after: 5m") WEB("tags: [a]"), OPS("after: 5m") CHAT("tags: [a]") WEB("tags: [a]"),
+                        "");
 }
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/alerts/precedence/a-minute", test_a_minute);
         g_test_add_func("/alerts/precedence/change", test_change);
+        g_test_add_func("/alerts/precedence/tags", test_tags);
         return g_test_run();
 }

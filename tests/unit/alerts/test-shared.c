@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The checks of one fault share an incident. A cluster with the default times sends to an imitation of
- * PagerDuty, which keeps the title and the text of an incident's first trigger. */
+ * PagerDuty, which keeps the title and the text of an incident's first trigger. It also routes by tags, so
+ * it finds an incident only by the tags of that trigger. */
 
 #include <string.h>
 
@@ -10,10 +11,13 @@
 #include "alerts/shared-openings.h"
 #include "alerts/shared-requests.h"
 #include "alerts/shared.h"
+#include "alerts/stranded.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/outage-size.h"
 #include "delivery/notices.h"
+#include "model/beat.h"
+#include "model/setting.h"
 #include "wire/codec.h"
 #include "wording/request.h"
 
@@ -21,7 +25,7 @@
 #define FEW 5
 
 typedef struct Ring {
-        char *alert, *key, *title, *body;
+        char *alert, *key, *tags, *title, *body;
         usec_t at;
         bool is_open, is_acknowledged;
         unsigned n_updates; /* further triggers */
@@ -45,6 +49,7 @@ static void ring_free(void *data) {
 
         g_free(ring->alert);
         g_free(ring->key);
+        g_free(ring->tags);
         g_free(ring->title);
         g_free(ring->body);
         g_free(ring);
@@ -57,17 +62,28 @@ static char *member(const char *json, const char *name) {
         return g_strndup(value, strcspn(value, "\""));
 }
 
+/* The members of the list, in JSON. */
+static char *tags_of(const char *json) {
+        const char *list = strstr(json, "\"tags\":[");
+
+        list = list ? strchr(list, '[') + 1 : "";
+        return g_strndup(list, strcspn(list, "]"));
+}
+
 static void take_request(const Alert *alert, const char *body) {
         g_autofree char *action = member(body, "event_action"), *key = member(body, "dedup_key");
+        g_autofree char *tags = tags_of(body);
         Ring *open = NULL;
 
         pager.n_requests++;
         FOREACH (Ring, ring, pager.rings)
                 if (ring->is_open && g_str_equal(ring->key, key) && g_str_equal(ring->alert, alert->name))
                         open = ring;
+        if (open)
+                g_assert_cmpstr(tags, ==, open->tags);
         if (g_str_equal(action, "trigger") && !open) {
-                const Ring ring = { g_strdup(alert->name), TAKE_PTR(key), member(body, "summary"),
-                        g_strdup(body), cluster.now, .is_open = true };
+                const Ring ring = { g_strdup(alert->name), TAKE_PTR(key), TAKE_PTR(tags),
+                        member(body, "summary"), g_strdup(body), cluster.now, .is_open = true };
 
                 g_ptr_array_add(pager.rings, g_memdup2(&ring, sizeof ring));
         } else if (g_str_equal(action, "trigger") && open)
@@ -185,27 +201,41 @@ static void add_pager(const char *name, const char *more) {
                         name, 1, more);
 }
 
-static void add_sites(unsigned n) {
+/* Returns the tags of a check in YAML. The caller frees them. */
+typedef char *(*tagger_t)(unsigned site);
+
+static char *same_tags(unsigned site) {
+        return g_strdup(site % 2 ? "web, prod" : "prod, web");
+}
+
+static void add_sites(unsigned n, tagger_t tagger) {
         g_autoptr(GString) checks = g_string_new("checks:\n");
         g_autofree char *yaml = cluster_yaml();
 
         pager = (typeof(pager)){ .rings = g_ptr_array_new_with_free_func(ring_free) };
         memset(is_failing, 0, sizeof is_failing);
         n_sites = n;
-        for (unsigned i = 0; i < n; i++)
+        for (unsigned i = 0; i < n; i++) {
+                g_autofree char *tags = tagger(i);
+
                 g_string_append_printf(checks,
                                 "  - {id: site%03u, name: site%03u, type: tcp, target: 'h%u.example.com:1', "
-                                "tags: [web, t%u]}\n",
-                                i, i, i, i);
+                                "tags: [%s]}\n",
+                                i, i, i, tags);
+        }
         g_string_truncate(checks, checks->len - 1);
         assert_done(cluster_edit(strstr(yaml, "checks: []") ? "checks: []" : "checks:", checks->str));
         add_pager("pager", "");
         cluster_play(MINUTE);
 }
 
-static void begin(unsigned n_nodes, unsigned n) {
+static void begin_with_tags(unsigned n_nodes, unsigned n, tagger_t tagger) {
         cluster_begin(n_nodes);
-        add_sites(n);
+        add_sites(n, tagger);
+}
+
+static void begin(unsigned n_nodes, unsigned n) {
+        begin_with_tags(n_nodes, n, same_tags);
 }
 
 static void set_all(bool fails) {
@@ -283,11 +313,8 @@ static void test_one_fault(void) {
 
         shared = open_for(hidden_site(0));
         g_assert_null(strstr(shared->body, " more\",\"alert"));
-        for (unsigned i = 0; i < n_sites; i++) {
-                g_autofree char *tag = g_strdup_printf("\"t%u\"", i);
-
-                g_assert_true(!!strstr(shared->body, tag) == (open_for(i) == shared));
-        }
+        g_assert_nonnull(strstr(shared->tags, "\"web\""));
+        g_assert_nonnull(strstr(shared->tags, "\"prod\""));
         repair_and_end();
 }
 
@@ -447,11 +474,15 @@ static size_t entries_size(const char *alert) {
         return size;
 }
 
+static char *no_tags(unsigned site) {
+        return g_strdup("");
+}
+
 static void test_keys_and_labels_are_estimated(void) {
         g_autofree char *tags = g_strdup_printf("{'tags':['%0100d','%0100d']}", 1, 2);
         size_t bare, with_keys, with_tags;
 
-        begin(1, 40);
+        begin_with_tags(1, 40, no_tags);
         add_pager("teams", ",'separate':true");
         change(CHANGE_ADD, "alert", NULL,
                         "{'name':'am','type':'alertmanager-api','default':true,'server':'http://am'}");
@@ -466,7 +497,7 @@ static void test_keys_and_labels_are_estimated(void) {
         g_assert_cmpfloat_with_epsilon((double) (with_keys - bare) / (double) (entries_size("pager") -
                                                                                      entries_size("teams")),
                         1.1, 0.2);
-        g_assert_cmpuint(with_tags - bare, >, 2 * 190); /* in the check, and in its label */
+        g_assert_cmpuint(with_tags - bare, >, 4 * 190); /* in the check, and in three labels */
         repair_and_end();
 }
 
@@ -495,6 +526,338 @@ static void test_long_names_need_several_incidents(void) {
         repair_and_end();
 }
 
+/* ---- tags ---- */
+
+static const char *const teams[] = { "shop", "billing", "mail", "search", "office" };
+
+/* Whether the service has routed an incident to this team, by its first tag. */
+static bool is_called(const char *team) {
+        g_autofree char *first = g_strdup_printf("\"%s\"", team);
+
+        FOREACH (const Ring, ring, pager.rings)
+                if (g_str_has_prefix(ring->tags, first))
+                        return true;
+        return false;
+}
+
+static char *three_teams(unsigned site) {
+        return g_strdup_printf("%s, prod", teams[site % 3]);
+}
+
+static void test_each_team_is_called(void) {
+        begin_with_tags(3, 74, three_teams);
+        g_assert_cmpuint(play_fault(), <=, 32 * SEC);
+        g_test_message("%u incidents", n_rings("pager"));
+        g_assert_cmpuint(n_rings("pager"), <=, 10);
+        for (unsigned i = 0; i < n_sites; i++) {
+                g_autofree char *tags = g_strdup_printf("\"%s\",\"prod\"", teams[i % 3]);
+
+                g_assert_cmpstr(open_for(i)->tags, ==, tags);
+        }
+        repair_and_end();
+}
+
+/* All checks become due at the same moment. */
+static void play_fault_at_once(void) {
+        change(CHANGE_EDIT, "alert", "pager", "{'disabled':true}");
+        set_all(true);
+        cluster_play(MINUTE);
+        change(CHANGE_EDIT, "alert", "pager", "{'disabled':false}");
+        (void) play_fault();
+}
+
+/* The first check is the only one of its team, and the second one has no tags. */
+static char *hosts_and_teams(unsigned site) {
+        if (site < 2)
+                return g_strdup(site == 0 ? "office, prod" : "");
+        return g_strdup_printf("prod, host%u, %s", site, teams[site % 4]);
+}
+
+static void test_a_tag_for_each_host_brings_no_flood(void) {
+        const Ring *rest;
+
+        begin_with_tags(1, 74, hosts_and_teams);
+        play_fault_at_once();
+        g_assert_cmpuint(n_rings("pager"), ==, 10);
+        for (size_t i = 0; i < G_N_ELEMENTS(teams); i++)
+                g_assert_true(is_called(teams[i]));
+        g_assert_cmpstr(open_for(1)->tags, ==, "");
+
+        rest = open_for(n_sites - 1);
+        for (unsigned i = 2; i < n_sites; i++) {
+                g_autofree char *tag = g_strdup_printf("\"host%u\"", i);
+
+                g_assert_true(!!strstr(rest->tags, tag) == (open_for(i) == rest));
+        }
+        (void) repair_all_but_one();
+        cluster_play(7 * MINUTE);
+        g_assert_false(rest->is_open); /* by a MOVED with the tags of all */
+        repair_and_end();
+}
+
+static char *ten_teams(unsigned site) {
+        return site < 30 ? g_strdup_printf("team%u", site % 10) : g_strdup("team0, eu");
+}
+
+static void test_each_tag_leads_one_first(void) {
+        unsigned n_called = 0;
+
+        begin_with_tags(1, 34, ten_teams);
+        play_fault_at_once();
+        g_assert_cmpuint(n_rings("pager"), ==, 10);
+        for (unsigned i = 0; i < 10; i++) {
+                g_autofree char *team = g_strdup_printf("team%u", i);
+
+                n_called += is_called(team);
+        }
+        g_assert_cmpuint(n_called, ==, 10);
+        repair_and_end();
+}
+
+/* Four tags occur in fifteen sets. */
+static char *all_combinations(unsigned site) {
+        GString *tags = g_string_new(NULL);
+
+        for (unsigned i = 0; i < 4; i++)
+                if ((site + 1) & (1U << i))
+                        g_string_append_printf(tags, "%s%s", tags->len > 0 ? ", " : "", teams[i]);
+        return g_string_free(tags, /* free_segment= */ FALSE);
+}
+
+static void test_few_tags_lead_several(void) {
+        begin_with_tags(1, 15, all_combinations);
+        play_fault_at_once();
+        g_assert_cmpuint(n_rings("pager"), ==, 10);
+        for (unsigned i = 0; i < 4; i++)
+                g_assert_true(is_called(teams[i]));
+        repair_and_end();
+}
+
+static void test_tags_outlast_an_edit(void) {
+        begin(1, 8);
+        change(CHANGE_EDIT, "alert", "pager", "{'remind':['3m']}");
+        (void) play_fault();
+        for (unsigned i = 0; i < n_sites; i++)
+                change(CHANGE_EDIT, "check", name_of(i), "{'tags':[%s]}", i % 2 ? "'other'" : "");
+        cluster_play(3 * MINUTE);
+        assert_done(cluster_change(CHANGE_REMOVE, "check", name_of(0), NULL));
+        set_all(false);
+        cluster_play(MINUTE);
+        g_assert_cmpuint(n_open(), ==, 0);
+
+        is_failing[1] = true;
+        cluster_play(MINUTE);
+        g_assert_cmpstr(open_for(1)->tags, ==, "\"other\"");
+        repair_and_end();
+}
+
+/* ---- a further failure of a server ---- */
+
+#define DISK "/var is over 90 % full"
+#define DATABASE "postgresql.service: exit status 1"
+
+static void report(const char *server, const char *findings) {
+        _cleanup_(beat_freep) Beat *beat = beat_copy(&(Beat){
+                        .check_id = (char *) server, .at = cluster_now().realtime, .failed = *findings });
+        g_autofree char *body = NULL;
+
+        beat_set_findings(beat, findings);
+        body = codec_encode_text(&beat_type, beat);
+        assert_done(cluster_change(CHANGE_BEAT, "", NULL, body));
+}
+
+/* Returns how often the pager has called meanwhile. */
+static unsigned run_server(const char *findings, unsigned minutes) {
+        const unsigned n_before = n_rings("pager");
+
+        for (unsigned i = 0; i < minutes; i++) {
+                report("host", findings);
+                cluster_play(MINUTE);
+        }
+        return n_rings("pager") - n_before;
+}
+
+static const Ring *last_ring(void) {
+        return pager.rings->pdata[pager.rings->len - 1];
+}
+
+/* edit: of the pager */
+static void begin_with_full_disk(const char *edit) {
+        begin(1, 1);
+        change(CHANGE_EDIT, "alert", "pager", "%s", edit);
+        change(CHANGE_ADD, "check", NULL,
+                        "{'id':'host','name':'host','type':'beat','every':'10m','tags':['db']}");
+        g_assert_cmpuint(run_server(DISK, 3), ==, 1);
+}
+
+static void repair_server_and_end(void) {
+        g_assert_cmpuint(run_server("", 3), ==, 0);
+        g_assert_cmpuint(n_open(), ==, 0);
+        assert_done(cluster_change(CHANGE_REMOVE, "check", "host", NULL));
+        repair_and_end();
+}
+
+static void test_a_further_failure_calls(void) {
+        const char *webhook_incident = NULL;
+
+        begin_with_full_disk("{'separate':true}");
+        add_pager("second", "");
+        change(CHANGE_ADD, "alert", NULL,
+                        "{'name':'hook','type':'webhook','default':true,'url':'http://hook'}");
+        cluster_play(MINUTE);
+        acknowledge("host");
+        change(CHANGE_EDIT, "check", "host", "{'tags':['other']}");
+
+        g_assert_cmpuint(run_server(DATABASE "; " DISK, 1), ==, 1);
+        g_assert_nonnull(strstr(last_ring()->title, DATABASE));
+        g_assert_false(last_ring()->is_acknowledged);
+        g_assert_cmpuint(n_rings("second"), ==, 2);
+        g_assert_cmpuint(n_open(), ==, 2);
+        acknowledge("host");
+        g_assert_true(last_ring()->is_acknowledged);
+
+        FOREACH (const Message, mail, cluster.mails) {
+                const NoticeItem *item = notice_first(mail->notice);
+
+                if (!g_str_equal(mail->notice->alert_name, "hook"))
+                        continue;
+                g_assert_null(item->shared);
+                g_assert_cmpint(item->event == NOTICE_DOWN, ==, !webhook_incident);
+                webhook_incident = item->incident;
+        }
+        g_assert_nonnull(webhook_incident);
+        repair_server_and_end();
+}
+
+static void test_a_silence_calls_and_a_return_does_not(void) {
+        begin_with_full_disk("{'separate':false}");
+        cluster_play(20 * MINUTE);
+        g_assert_cmpuint(n_rings("pager"), ==, 2);
+        g_assert_nonnull(strstr(last_ring()->title, "has not reported"));
+        g_assert_cmpuint(run_server(DISK, 2), ==, 0);
+        g_assert_cmpuint(n_open(), ==, 1);
+        repair_server_and_end();
+}
+
+/* A reminder names the finding too, but must neither call for it nor use it up. */
+static void test_further_calls_keep_the_hourly_limit(void) {
+        unsigned n_calls = 0;
+
+        begin_with_full_disk("{'remind':['5m']}");
+        for (unsigned i = 0; i < 8; i++)
+                n_calls += run_server(DISK, 1) + run_server(DATABASE "; " DISK, 1);
+        g_assert_cmpuint(n_calls, ==, 2);
+        g_assert_cmpuint(run_server(DATABASE "; " DISK, 44), ==, 0);
+        g_assert_cmpuint(run_server(DATABASE "; " DISK, 5), ==, 1);
+        g_assert_cmpuint(n_open(), ==, 1);
+        repair_server_and_end();
+}
+
+static void test_an_acknowledged_finding_does_not_call(void) {
+        begin_with_full_disk("{'separate':false}");
+        g_assert_cmpuint(run_server(DATABASE "; " DISK, 1), ==, 1);
+        acknowledge("host");
+        g_assert_cmpuint(run_server(DISK, 1) + run_server(DATABASE "; " DISK, 2), ==, 0);
+        g_assert_cmpuint(last_ring()->n_updates, ==, 1);
+        repair_server_and_end();
+}
+
+static void test_a_rejected_further_failure_keeps_the_old_incident(void) {
+        const Ring *old;
+
+        begin_with_full_disk("{'separate':false}");
+        old = last_ring();
+        pager.rejects = "\"trigger\"";
+        pager.rejection = ATTEMPT_REFUSED;
+        g_assert_cmpuint(run_server(DATABASE "; " DISK, 2), ==, 0);
+        g_assert_cmpuint(run_server("nginx.service: timeout; " DATABASE "; " DISK, 2), ==, 0);
+        g_assert_true(old->is_open);
+        pager.rejects = NULL;
+        g_assert_cmpuint(run_server("nginx.service: timeout; " DATABASE "; " DISK, 16), ==, 1);
+        g_assert_false(old->is_open);
+        repair_server_and_end();
+}
+
+/* MOVED for the first incident is still due, and must not end the third one. */
+static void test_a_relapse_during_a_move_keeps_its_incident(void) {
+        begin_with_full_disk("{'separate':false}");
+        pager.rejects = "\"trigger\"";
+        pager.rejection = ATTEMPT_REFUSED;
+        (void) run_server(DATABASE "; " DISK, 1);
+        pager.rejects = NULL;
+        change(CHANGE_EDIT, "alert", "pager", "{'disabled':true}");
+        (void) run_server("", 4);
+        (void) run_server(DISK, 1);
+        change(CHANGE_EDIT, "alert", "pager", "{'disabled':false}");
+        (void) run_server(DISK, 2);
+        g_assert_cmpuint(n_open(), ==, 1);
+        g_assert_true(last_ring()->is_open);
+        (void) run_server("", 10);
+        repair_server_and_end();
+}
+
+static void test_further_failures_of_many_servers_share(void) {
+        unsigned n_before;
+
+        begin(1, 1);
+        for (unsigned i = 1; i <= 20; i++) {
+                g_autofree char *id = g_strdup_printf("host%u", i);
+
+                change(CHANGE_ADD, "check", NULL, "{'id':'%s','name':'%s','type':'beat','every':'10m'}", id,
+                                id);
+                report(id, DISK);
+        }
+        cluster_play(5 * MINUTE);
+        n_before = n_rings("pager");
+        cluster_play(15 * MINUTE); /* all fall silent */
+        g_assert_cmpuint(n_rings("pager"), >, n_before);
+        g_assert_cmpuint(n_rings("pager"), <=, 2 * n_before); /* as many as for the first failures */
+        g_assert_cmpuint(n_before, <, 10);
+        for (unsigned i = 1; i <= 20; i++) {
+                g_autofree char *id = g_strdup_printf("host%u", i);
+
+                assert_done(cluster_change(CHANGE_REMOVE, "check", id, NULL));
+        }
+        repair_and_end();
+}
+
+/* ---- changes of the alert ---- */
+
+/* setting: NULL removes the alert. */
+static void assert_strands(const char *setting, const char *expected) {
+        const Alert *old = value_alert(cluster_value(), "pager");
+        _cleanup_(alert_freep) Alert *alert = setting ? alert_copy(old) : NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *warning = NULL;
+
+        if (alert)
+                alert_set(alert, setting, "other");
+        warning = stranded_incidents_warning(cluster_value(), old, alert);
+        g_assert_cmpstr(warning ? warning->text : "", ==, expected);
+}
+
+static void test_a_change_names_what_stays_open(void) {
+        begin(1, 3);
+        assert_strands(/* setting= */ NULL, "");
+        is_failing[0] = is_failing[1] = true;
+        cluster_play(MINUTE);
+        pager.rejects = "";
+        pager.rejection = ATTEMPT_NEEDS_EDIT;
+        is_failing[1] = false; /* its end is pending */
+        is_failing[2] = true;  /* the service lacks its DOWN */
+        cluster_play(MINUTE);
+
+        assert_strands(/* setting= */ NULL,
+                        "once it is removed, alert pager can no longer end the open incidents of "
+                        "site000, site001; resolve them in the service");
+        assert_strands("key",
+                        "with another key, alert pager can no longer end the open incidents of site000, "
+                        "site001; resolve them in the service");
+        assert_strands("severity", "");
+        pager.rejects = NULL;
+        cluster_play(20 * MINUTE);
+        repair_and_end();
+}
+
 /* ---- restores ---- */
 
 static void add_alertmanager(void) {
@@ -514,18 +877,59 @@ static const char *last_label(void) {
 }
 
 static void test_a_restore_ends_what_was_shared(void) {
-        const Ring old = { g_strdup("pager"), g_strdup("shared-1"), g_strdup(""), g_strdup(""),
-                .is_open = true };
+        const Ring old = { g_strdup("pager"), g_strdup("shared-1"), g_strdup("\"shop\",\"eu\""),
+                g_strdup(""), g_strdup(""), .is_open = true };
 
         begin(1, 1);
         add_alertmanager();
         g_ptr_array_add(pager.rings, g_memdup2(&old, sizeof old));
         change(CHANGE_HISTORY, "", NULL,
                         "{'unended':[{'check':'site000','name':'site000','incident':{'id':'old-1'},"
-                        "'notified':['pager','am'],'known_as':[{'alert':'pager','shared':'shared-1'},"
+                        "'notified':['pager','am'],'known_as':[{'alert':'pager','shared':'shared-1','tags':'"
+                        ",shop,eu,'},"
                         "{'alert':'am','tags':',old,'}]}]}");
         cluster_play(MINUTE);
         g_assert_cmpstr(last_label(), ==, ",old,");
+        repair_and_end();
+}
+
+static unsigned n_mails(const char *alert, NoticeEvent event) {
+        unsigned n = 0;
+
+        FOREACH (const Message, mail, cluster.mails)
+                n += g_str_equal(mail->notice->alert_name, alert) &&
+                     notice_first(mail->notice)->event == event;
+        return n;
+}
+
+/* The check is down before and after the restore, so it has two incidents. */
+static void test_a_restored_outage_is_named_once(void) {
+        const Ring old = { g_strdup("pager"), g_strdup("old-1"), g_strdup("\"prod\",\"web\""), g_strdup(""),
+                g_strdup(""), .is_open = true };
+
+        begin(1, 1);
+        (void) play_fault();
+        g_ptr_array_add(pager.rings, g_memdup2(&old, sizeof old));
+        change(CHANGE_HISTORY, "", NULL,
+                        "{'unended':[{'check':'site000','name':'site000','incident':{'id':'old-1'},"
+                        "'notified':['pager','ops']}]}");
+        set_all(false);
+        assert_mails(MINUTE, "RECOVERED site000");
+        repair_and_end();
+}
+
+static void test_alertmanager_is_refreshed(void) {
+        begin(1, 1);
+        add_alertmanager();
+        (void) play_fault();
+        acknowledge(name_of(0));
+        cluster_play(10 * MINUTE);
+        g_assert_cmpuint(n_mails("am", NOTICE_REMINDER), ==, 2);
+        g_assert_cmpuint(n_mails("ops", NOTICE_REMINDER), ==, 0);
+        g_assert_cmpuint(open_for(0)->n_updates, ==, 0);
+        set_all(false);
+        cluster_play(20 * MINUTE);
+        g_assert_cmpuint(n_mails("am", NOTICE_REMINDER), ==, 2);
         repair_and_end();
 }
 
@@ -629,6 +1033,8 @@ static void assert_rejected_move(AttemptResult rejection) {
         pager.rejects = NULL;
         play_without_losing(last, 8 * MINUTE);
         g_assert_true(has_title(last) == (rejection == ATTEMPT_RETRY));
+        play_without_losing(last, 6 * MINUTE); /* a rejected DOWN is retried later */
+        g_assert_true(has_title(last));
         g_assert_cmpuint(n_open(), ==, 1);
         repair_and_end();
 }
@@ -1120,5 +1526,29 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/shared/a-backlog-keeps-the-end", test_a_backlog_keeps_the_end);
         g_test_add_func("/alerts/shared/a-dropped-down-gets-a-new-key", test_a_dropped_down_gets_a_new_key);
         g_test_add_func("/alerts/shared/a-dropped-down-is-sent-again", test_a_dropped_down_is_sent_again);
+        g_test_add_func("/alerts/shared/each-team-is-called", test_each_team_is_called);
+        g_test_add_func("/alerts/shared/a-tag-for-each-host-brings-no-flood",
+                        test_a_tag_for_each_host_brings_no_flood);
+        g_test_add_func("/alerts/shared/each-tag-leads-one-first", test_each_tag_leads_one_first);
+        g_test_add_func("/alerts/shared/few-tags-lead-several", test_few_tags_lead_several);
+        g_test_add_func("/alerts/shared/tags-outlast-an-edit", test_tags_outlast_an_edit);
+        g_test_add_func("/alerts/shared/a-further-failure-calls", test_a_further_failure_calls);
+        g_test_add_func("/alerts/shared/a-silence-calls-and-a-return-does-not",
+                        test_a_silence_calls_and_a_return_does_not);
+        g_test_add_func("/alerts/shared/further-calls-keep-the-hourly-limit",
+                        test_further_calls_keep_the_hourly_limit);
+        g_test_add_func("/alerts/shared/an-acknowledged-finding-does-not-call",
+                        test_an_acknowledged_finding_does_not_call);
+        g_test_add_func("/alerts/shared/a-rejected-further-failure-keeps-the-old-incident",
+                        test_a_rejected_further_failure_keeps_the_old_incident);
+        g_test_add_func("/alerts/shared/a-relapse-during-a-move-keeps-its-incident",
+                        test_a_relapse_during_a_move_keeps_its_incident);
+        g_test_add_func("/alerts/shared/further-failures-of-many-servers-share",
+                        test_further_failures_of_many_servers_share);
+        g_test_add_func("/alerts/shared/a-change-names-what-stays-open",
+                        test_a_change_names_what_stays_open);
+        g_test_add_func("/alerts/shared/a-restored-outage-is-named-once",
+                        test_a_restored_outage_is_named_once);
+        g_test_add_func("/alerts/shared/alertmanager-is-refreshed", test_alertmanager_is_refreshed);
         return g_test_run();
 }

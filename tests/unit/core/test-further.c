@@ -182,6 +182,50 @@ static void test_levels_and_acknowledgement(void) {
         cluster_end();
 }
 
+static void acknowledge(void) {
+        g_autofree char *ack = g_strdup_printf("{'all':true,'by':'root','until':%" G_GUINT64_FORMAT "}",
+                        cluster_now().realtime + 24 * HOUR);
+
+        assert_done(cluster_change(CHANGE_ACKNOWLEDGE, "", NULL, ack));
+        (void) run(found, MINUTE);
+}
+
+#define DISKS "/data3 is full; /data2 is full; /data1 is full; " UNIT
+
+static void test_a_fourth_similar_finding(void) {
+        begin(1);
+        add_boss();
+        assert_run(DISKS, MINUTE, "STILL DOWN host");
+        acknowledge();
+        assert_run("/data4 is full; " DISKS, 2 * HOUR, "STILL DOWN host; DOWN host");
+
+        acknowledge(); /* it covers the fourth one too */
+        assert_run(found, 2 * HOUR, "");
+        g_assert_cmpuint(incident_acknowledged_until(value_incident(cluster_value(), "host")), >, 0);
+        cluster_end();
+}
+
+static void test_changing_names_escalate_once_an_hour(void) {
+        unsigned n_to_boss = 0;
+
+        begin(1);
+        add_boss();
+        assert_run(DISKS, MINUTE, "STILL DOWN host");
+        acknowledge();
+        g_ptr_array_set_size(cluster.mails, 0);
+        for (unsigned i = 4; i < 4 + 5 * 12; i++) { /* five hours */
+                g_autofree char *findings = g_strdup_printf("/data%u is full; " DISKS, i);
+
+                (void) run(findings, 5 * MINUTE);
+        }
+        FOREACH (const Message, mail, cluster.mails)
+                n_to_boss += g_str_equal(mail->notice->alert_name, "boss");
+        g_assert_cmpuint(n_to_boss, >=, 1);
+        g_assert_cmpuint(n_to_boss, <=, 5 + 1);
+        g_assert_cmpuint(cluster.mails->len - n_to_boss, <=, 2 * (5 + 1));
+        cluster_end();
+}
+
 /* The marks have room for 50 findings, and the two oldest are still present. */
 static void test_acknowledgement_with_full_marks(void) {
         begin(1);
@@ -256,5 +300,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/further/delay-of-the-check", test_delay_of_the_check);
         g_test_add_func("/further/long-list", test_long_list);
         g_test_add_func("/further/full-marks", test_acknowledgement_with_full_marks);
+        g_test_add_func("/further/a-fourth-similar-finding", test_a_fourth_similar_finding);
+        g_test_add_func("/further/changing-names-escalate-once-an-hour",
+                        test_changing_names_escalate_once_an_hour);
         return g_test_run();
 }

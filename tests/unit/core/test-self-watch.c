@@ -418,17 +418,33 @@ static void test_heartbeat_stops_without_alerts(void) {
         end_answers();
 }
 
-/* The alert counts as failing until the outage ends, but its next message may arrive. */
-static void test_heartbeat_outlasts_a_rejected_message(void) {
+/* One alert still retries the DOWN, and the other one has rejected it. */
+static void test_heartbeat_stops_after_a_rejected_down(void) {
         begin_with_answers(ATTEMPT_UNREACHED, ATTEMPT_REFUSED);
-        cluster_play(10 * MINUTE);
+        cluster_play(4 * MINUTE);
+        assert_calls_in_two_minutes(0);
+
+        of_sms = ATTEMPT_DELIVERED;
+        cluster_play(5 * MINUTE);
+        assert_calls_in_two_minutes(2);
+        end_answers();
+}
+
+/* Both alerts had the DOWN. After a rejected RECOVERED, the next message may arrive. */
+static void test_heartbeat_outlasts_a_rejected_message(void) {
+        begin_with_answers(ATTEMPT_DELIVERED, ATTEMPT_DELIVERED);
+        of_ops = ATTEMPT_UNREACHED;
+        of_sms = ATTEMPT_REFUSED;
+        host_start(2);
+        cluster_play(18 * MINUTE);
         assert_calls_in_two_minutes(2);
 
-        /* sms then retries only the ALERT FAILING about chat. */
+        /* chat then retries only the ALERT FAILING about ops. */
         of_sms = ATTEMPT_UNREACHED;
         assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
                         "{'name':'chat','type':'smtp','default':true,'smtp_host':'mail',"
                         "'smtp_from':'q@example.com','smtp_to':['chat@example.com']}"));
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "sms", "{'disabled':true}"));
         cluster_play(30 * MINUTE);
         assert_calls_in_two_minutes(2);
         end_answers();
@@ -509,9 +525,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/shutdown-without-master", test_shutdown_without_master);
         g_test_add_func("/core/self-watch/heartbeat", test_heartbeat);
         g_test_add_func("/core/self-watch/heartbeat-stops", test_heartbeat_stops_without_alerts);
-        g_test_add_func("/core/self-watch/heartbeat-rejected", test_heartbeat_outlasts_a_rejected_message);
+        g_test_add_func("/core/self-watch/heartbeat-untold", test_heartbeat_stops_after_a_rejected_down);
         g_test_add_func("/core/self-watch/heartbeat-liar", test_heartbeat_liar);
         g_test_add_func("/core/self-watch/base-urls", test_base_urls);
         g_test_add_func("/core/self-watch/cockpit-url", test_cockpit_url);
+        g_test_add_func("/core/self-watch/heartbeat-rejected", test_heartbeat_outlasts_a_rejected_message);
         return g_test_run();
 }

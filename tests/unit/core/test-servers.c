@@ -397,8 +397,8 @@ static void test_numbered_findings(void) {
         acknowledge_findings("/data1 is full");
         assert_run("/data2 is full", 20, ALL_FURTHER);
         assert_run("/data3 is full", 20, ALL_FURTHER);
-        assert_run("/data4 is full", 20, "1 STILL DOWN host");
-        assert_run("/data5 is full", 60, "41 STILL DOWN host");
+        assert_run("/data4 is full", 20, ALL_FURTHER);
+        assert_run("/data5 is full", 60, "41 STILL DOWN host; 45 STILL DOWN host; 55 STILL DOWN host");
         end();
 }
 

@@ -127,6 +127,30 @@ static void test_opsgenie_keeps_the_frequent_tags(void) {
         assert_has(body, "\"host-17\"]");
 }
 
+/* events: of one check, each about another incident. */
+static void assert_title(const NoticeEvent *events, size_t n, const char *incident, const char *expected) {
+        _cleanup_(notice_freep) Notice *notice = notice_new();
+        g_autofree char *body = NULL;
+
+        for (size_t i = 0; i < n; i++) {
+                NoticeItem *item = notice_add_item(
+                                notice, events[i], sample_transition(CHECK_HTTP, events[i], "n", WHEN));
+
+                g_free(item->incident);
+                item->incident = g_strdup_printf("%s-%zu", i == 0 ? incident : "web", (i + 1) / 2);
+        }
+        body = body_of("slack", notice, NULL);
+        assert_has(body, expected);
+}
+
+static void test_a_check_is_named_once(void) {
+        assert_title((NoticeEvent[]){ NOTICE_RECOVERED, NOTICE_RECOVERED }, 2, "web",
+                        "RECOVERED homepage\\nwas down");
+        assert_title((NoticeEvent[]){ NOTICE_CLOSED, NOTICE_CLOSED }, 2, "web-unprobed",
+                        "UNWATCHED homepage\\n");
+        assert_title((NoticeEvent[]){ NOTICE_DOWN, NOTICE_DOWN }, 2, "web", "DOWN homepage\\n");
+}
+
 static void test_label(void) {
         g_autofree char *few = opening_label((char *[]){ "shop", "prod", NULL }), *many = NULL;
         g_auto(GStrv) tags = g_new0(char *, REFERENCES_MAX + 1);
@@ -164,5 +188,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/wording/shared/label", test_label);
         g_test_add_func("/wording/shared/only-the-opening-gives-the-label",
                         test_only_the_opening_gives_the_label);
+        g_test_add_func("/wording/shared/a-check-is-named-once", test_a_check_is_named_once);
         return g_test_run();
 }
