@@ -324,8 +324,9 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
         }
         if (core_heartbeat_is_stopped(local->core, local_time(local)))
                 finding_add(findings, "heartbeat", GRADE_FAIL,
-                                "repair one of the alerts; the calls then resume",
-                                "the calls of heartbeat_url have stopped, because every alert is failing");
+                                "repair the failing alert; the calls then resume",
+                                "the calls of heartbeat_url have stopped, because notifications do not "
+                                "arrive");
         else if (core_heartbeat_problem(local->core))
                 finding_add(findings, "heartbeat", GRADE_FAIL,
                                 finding_change(local, "check the service, or correct the URL with \"quctl "

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/rejected.h"
 #include "base/names.h"
 #include "delivery/notices.h"
 #include "effects/announcements.h"
@@ -20,11 +21,21 @@ static const struct {
         [DELIVERY_GAVE_UP] = { EVENT_DELIVERY_EXPIRED, "expired" },
 };
 
+static const char *result_text(const Value *value, const Notice *notice, const NoticeItem *item,
+                const Recipient *recipient) {
+        const Alert *alert = value_object(value, RECORD_ALERT, notice->alert_id);
+
+        if (recipient->state == DELIVERY_OWED && recipient_needs_edit(recipient))
+                return "was rejected because of the alert's settings";
+        if (item->event == NOTICE_DOWN && alert && rejected_is_retried(alert, recipient))
+                return "was rejected, and is retried while the check is down";
+        return delivery_texts[recipient->state].text;
+}
+
 static void log_item(LocalNode *local, const Notice *notice, const NoticeItem *item, const char *more,
                 const Recipient *recipient) {
         g_autofree char *attempt = g_strdup_printf("%" G_GUINT64_FORMAT, recipient->attempts);
         const Check *check = item->transition->check;
-        bool needs_edit = recipient->state == DELIVERY_OWED && recipient_needs_edit(recipient);
 
         journal_event(delivery_texts[recipient->state].event,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
@@ -37,8 +48,7 @@ static void log_item(LocalNode *local, const Notice *notice, const NoticeItem *i
                                         { JOURNAL_DETAIL, recipient->answer }),
                         "Alert %s: %s of %s%s to %s %s%s%s", notice->alert_name,
                         notice_event_to_string(item->event), check->name ?: "", more, recipient->address,
-                        needs_edit ? "was rejected because of the alert's settings"
-                                   : delivery_texts[recipient->state].text,
+                        result_text(local->value, notice, item, recipient),
                         recipient->answer && *recipient->answer ? ": " : "", recipient->answer ?: "");
         if (local->observer)
                 local->observer->delivery(local->observer_userdata, notice, item, recipient);
@@ -85,6 +95,20 @@ static void log_removed(LocalNode *local, const Notice *old, const Value *after)
         }
 }
 
+/* A rejected DOWN has become pending again, perhaps in a new notification with copies of all recipients. */
+static bool begins_retry(const Notice *old, const Notice *new) {
+        FOREACH (const Recipient, recipient, new->recipients) {
+                const Recipient *was = old ? notice_recipient(old, recipient->address) : NULL;
+
+                if (recipient->state == DELIVERY_OWED && !old && recipient->was_rejected)
+                        return true;
+                if (recipient->state == DELIVERY_OWED && was && was->state == DELIVERY_REFUSED &&
+                                was->attempts == recipient->attempts)
+                        return true;
+        }
+        return false;
+}
+
 /* Several commits can arrive as one, so a new notification may already be delivered. */
 static void log_notice(LocalNode *local, const Notice *old, const Notice *new, const Value *before) {
         for (unsigned i = 0; value_meta(before) && new->recipients &&i < new->recipients->len; i++) {
@@ -121,8 +145,8 @@ void announce_deliveries(LocalNode *local, const Notice *old, const Notice *new,
                 const Value *after) {
         if (old && value_meta(after)) /* otherwise only this node has left the cluster */
                 log_dropped(local, old, new, after);
-        if (new)
+        if (new && !begins_retry(old, new))
                 log_notice(local, old, new, before);
-        else if (old)
+        else if (!new && old)
                 log_removed(local, old, after);
 }

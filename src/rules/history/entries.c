@@ -291,6 +291,10 @@ static bool masks_keys(const Value *value, const Incident *incident, const Incid
         return whole && !g_str_has_prefix(whole, sent->opening->target ?: ""); /* a label may be cut */
 }
 
+static char *tags_label(const IncidentAlert *sent) {
+        return sent->opening && sent->opening->tags ? sent->opening->tags : sent->tags;
+}
+
 static void add_notified(
                 Entries *entries, const Value *value, const Incident *incident, const IncidentAlert *sent) {
         const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
@@ -302,7 +306,7 @@ static void add_notified(
                                 (HistoryEvent){ .kind = HISTORY_NOTIFIED,
                                                 .name = alert->name,
                                                 .shared = sent->shared,
-                                                .tags_label = sent->opening ? sent->opening->tags : NULL,
+                                                .tags_label = tags_label(sent),
                                                 .masks_keys = masks_keys(value, incident, sent) });
 }
 

@@ -47,10 +47,9 @@ static const struct {
                                                "; check it with \"timedatectl\""),
                         PROBLEM_CLOCK_WRONG, SEVERITY_WARNING, REMEDY_DIAGNOSE },
         [HINT_UNCOUNTED] = { WORDS("a live node does not count", SEE_DOCTOR) },
-        [HINT_HEARTBEAT_STOPPED] = { WORDS("the calls of the heartbeat URL have stopped, because every "
-                                           "alert is "
-                                           "failing",
-                                                     "; they resume when one delivers again"),
+        [HINT_HEARTBEAT_STOPPED] = { WORDS("the calls of the heartbeat URL have stopped, because "
+                                           "notifications do not arrive",
+                                                     "; they resume when the failing alert delivers again"),
                         PROBLEM_HEARTBEAT_FAILING, SEVERITY_WARNING, REMEDY_DIAGNOSE },
         [HINT_HEARTBEAT_FAILS] = { WORDS("no node can call the heartbeat URL", SEE_DOCTOR),
                         PROBLEM_HEARTBEAT_FAILING, SEVERITY_WARNING, REMEDY_DIAGNOSE },
