@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'alert-change.c',
         'alert-view.c',
         'applying-alerts.c',
         'ask.c',
