@@ -4,10 +4,12 @@
 that wait. With QUPTIME_LONG, three nodes also play a fault of 74 checks with the default times."""
 
 import abc
+import contextlib
 import json
 import os
 import re
 import ssl
+import subprocess
 import time
 from dataclasses import dataclass
 from typing import Any
@@ -106,7 +108,7 @@ def add_sites(cluster: Cluster, n: int, more: str) -> dict[str, HttpTarget]:
     sites = {f"site{i:02}": HttpTarget().start() for i in range(n)}
     for site in sites.values():
         cluster.cleanup.callback(site.stop)
-    lines = [f"  - {{name: {name}, type: http, target: '{site.url}', tags: [web, of-{name[4:]}], {more}}}\n"
+    lines = [f"  - {{name: {name}, type: http, target: '{site.url}', tags: [web, prod], {more}}}\n"
              for name, site in sites.items()]
     cluster.nodes[0].quctl("config", "apply", "--add", "--yes", "-", input="checks:\n" + "".join(lines))
     wait_for("all checks are up", lambda: set(states(cluster.nodes[0]).values()) == {"up"}, 60, every=0.5)
@@ -132,9 +134,8 @@ def test_a_fault_and_a_check_that_stays_down() -> None:
         assert len(pager.incidents()) <= 5, pager.incidents()
         shared = max(pager.open(), key=lambda incident: len(incident.text))
         members = [name for name in sites if shared.names(name)]
-        tags = ["web"] + [f"of-{name[4:]}" for name in members]  # the most frequent first
         assert f"these {len(members)} checks: status 503" in shared.text, shared
-        assert (shared.body["tags"], shared.body["details"]) == (tags[:20], {"all_tags": ",".join(tags)}), shared
+        assert (shared.body["tags"], shared.body["details"]) == (["web", "prod"], {"all_tags": "web,prod"}), shared
         last = members[-1]
         line = f"pager has it in the incident {shared.key}, with {len(members) - 1} more checks"
         assert line in node.quctl("why", last, check=False).stdout
@@ -145,7 +146,7 @@ def test_a_fault_and_a_check_that_stays_down() -> None:
         answer(sites, 200)
         wait_for("all incidents are closed", lambda: not pager.open() and not separate.open())
         downs = {body["incident"]: body["check"] for _, _, body, _ in hook.requests if body["event"] == "down"}
-        assert sorted(check["tags"] for check in downs.values()) == [["web", f"of-{name[4:]}"] for name in sites]
+        assert [check["tags"] for check in downs.values()] == [["web", "prod"]] * len(sites)
 
 
 def test_the_checks_of_one_certificate_share_a_warning() -> None:
@@ -190,6 +191,33 @@ def test_a_restore_leaves_no_incident_open() -> None:
         time.sleep(1)  # the history counts whole seconds
         new.up().nodes[0].quctl("restore", "--yes", "-", input=backup)
         wait_for("all incidents are closed", lambda: not pager.open())
+
+
+def test_a_change_of_the_alert_names_the_open_incidents_first() -> None:
+    with Cluster(1, timing=TIMING) as cluster:
+        node, pager = cluster.up().nodes[0], PagerDuty(cluster)
+        pager.add_to(node, "pager")
+        sites = add_sites(cluster, 2, "interval: 1s")
+        assert "can no longer" not in node.quctl("alert", "remove", "pager", "--dry-run").stderr
+        answer(sites, 503)
+        wait_for("each check is named", lambda: pager.names_all(list(sites)))
+        loss = "alert pager can no longer end the open incidents of site00, site01"
+        wait_for("both count as open", lambda: loss in node.quctl("alert", "remove", "pager", "--dry-run").stderr)
+
+        assert loss in node.quctl("alert", "edit", "pager", "--key", "n" * 32, "--dry-run").stderr
+        assert loss not in node.quctl("alert", "edit", "pager", "--severity", "error", "--dry-run").stderr
+        shown = node.quctl("config", "show").stdout
+        for text, strands in ((shown.replace("type: pagerduty", "type: pagerduty\n    remind: [1h]"), False),
+                              (re.sub(r"(?m)^( +key:).*", rf"\1 {'n' * 32}", shown), True)):
+            assert text != shown
+            done = node.quctl("config", "apply", "--dry-run", "-", input=text, check=False)
+            assert (loss in done.stderr) == strands, done
+
+        for words in ("remove pager", f"edit pager --key {'n' * 32}"):
+            with contextlib.suppress(subprocess.CalledProcessError):
+                node.on_terminal(f"alert {words}")  # the question gets no answer
+        assert node.quctl("config", "show").stdout == shown
+        assert loss in node.on_terminal("alert remove pager --yes")
 
 
 def test_74_checks_with_the_default_times() -> None:

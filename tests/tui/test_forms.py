@@ -11,7 +11,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from tmux import Terminal  # noqa: E402  pylint: disable=wrong-import-position
 import harness  # noqa: E402  pylint: disable=wrong-import-position
-from harness import Cluster, Node, TcpTarget, wait_until  # noqa: E402  pylint: disable=wrong-import-position
+from harness import Cluster, Node, TcpTarget, Webhook, wait_until  # noqa: E402  pylint: disable=wrong-import-position
 
 MAIL = ("--host", "127.0.0.1", "--from", "q@example.org", "--to", "ops@example.org", "--starttls=false")
 PASSWORD = "correct-horse-battery"
@@ -217,6 +217,29 @@ def test_alert_forms():
             assert PASSWORD not in terminal.everything
             assert PASSWORD not in second.text()
         assert len(rows(first, "alert")) == 1
+
+
+def test_open_incidents_are_named_first():
+    loss = "alert pager can no longer end"
+    with Cluster(1) as cluster:
+        node, hook = cluster.up().nodes[0], Webhook().start()
+        cluster.cleanup.callback(hook.stop)
+        node.quctl("alert", "add", "pagerduty", "pager", "--default", "--key", "k" * 32, "--server", hook.url)
+        node.quctl("check", "add", "tcp", "closed", "127.0.0.1:1", "--interval", "1s")
+        wait_until("the incident is open",
+                   lambda: "can no longer" in node.quctl("alert", "remove", "pager", "--dry-run").stderr)
+        revision = row(node, "alert", "pager")["revision"]
+        with Terminal(node) as terminal:
+            terminal.wait("Alerts (1)")
+            terminal.keys("3", "d").wait("Remove the alert pager? [y/N]", loss)
+            terminal.keys("n").gone(loss)
+
+            terminal.keys("e").wait("Edit pagerduty alert")
+            terminal.keys("Tab").type("n" * 32).keys("C-s").wait("Save anyway? [y/N]", loss)
+            terminal.keys("n").gone(loss)
+            assert row(node, "alert", "pager")["revision"] == revision
+            terminal.keys("C-s").wait("Save anyway? [y/N]")
+            terminal.keys("y").wait("Updated alert pager.")
 
 
 def test_node_forms():

@@ -188,6 +188,14 @@ static bool changes_anything(const Flag *flags, const Arguments *arguments) {
         return beat_token_is_wanted(flags, arguments);
 }
 
+void change_begin_edited_fields(GString *json, const Verb *verb, const Arguments *arguments) {
+        append_name(json, "fields");
+        g_string_append_c(json, '{');
+        if (arguments_bool(arguments, FLAG_RELOAD_PRESET))
+                append_field(json, "type", verb->kind);
+        change_clear_companions(json, verb, arguments);
+}
+
 ExitStatus change_edit(Context *context, const Arguments *arguments) {
         const char *id_or_name = context->verb->args ? arguments_word(arguments, 0) : "settings";
         _cleanup_(answer_freep) Answer *answer = NULL;
@@ -207,11 +215,7 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         g_string_append_c(json, '{');
         if (context->verb->args)
                 append_field(json, "id_or_name", id_or_name);
-        append_name(json, "fields");
-        g_string_append_c(json, '{');
-        if (arguments_bool(arguments, FLAG_RELOAD_PRESET))
-                append_field(json, "type", context->verb->kind);
-        change_clear_companions(json, context->verb, arguments);
+        change_begin_edited_fields(json, context->verb, arguments);
         status = change_call(context, json, arguments, &answer);
         if (status != STATUS_DONE)
                 return status;

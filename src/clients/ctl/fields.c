@@ -16,6 +16,11 @@ static const Flag dry_run_flag = {
         .help = "Probe once on each node and save nothing; a POST is really sent",
 };
 
+static const Flag alert_edit_flags[] = {
+        { .name = FLAG_RELOAD_PRESET, .type = FLAG_BOOL, .help = "Use the version of the preset that this node has" },
+        ALERT_CHANGE_FLAGS,
+};
+
 static char *dashed_name(const Field *field) {
         return g_strdelimit(g_strdup(field->name), "_", '-');
 }
@@ -147,10 +152,6 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
         else if (type == &check_type)
                 add_interval_of_job(flags);
         if (!kind && object_field(type, "preset"))
-                g_array_append_vals(flags,
-                                &(Flag){ .name = FLAG_RELOAD_PRESET,
-                                                .type = FLAG_BOOL,
-                                                .help = "Use the version of the preset that this node has" },
-                                1);
+                g_array_append_vals(flags, alert_edit_flags, G_N_ELEMENTS(alert_edit_flags));
         return (const Flag *) g_array_free(flags, /* free_segment= */ FALSE);
 }

@@ -7,7 +7,13 @@
 #include "ctl/options.h"
 #include "model/field.h"
 
-#define FLAG_DRY_RUN "dry-run"             /* of "check add" and "check edit" */
+#define FLAG_DRY_RUN "dry-run"             /* of "check add", "check edit" and the next two */
+#define FLAG_YES "yes"                     /* of "alert edit" and "alert remove" */
+
+#define ALERT_CHANGE_FLAGS \
+        { .name = FLAG_YES, .letter = 'y', .type = FLAG_BOOL, .help = "Do not ask if incidents would stay open" }, \
+        { .name = FLAG_DRY_RUN, .type = FLAG_BOOL, .help = "Only show what else the change affects" }
+
 #define FLAG_RELOAD_PRESET "reload-preset" /* of "alert edit" */
 
 /* kind: of a new object, "http"; NULL: for an edit. The flags are never freed. */

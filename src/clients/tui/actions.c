@@ -13,6 +13,7 @@
 #include "tui/hold-dialog.h"
 #include "tui/node-dialog.h"
 #include "tui/object-dialog.h"
+#include "tui/open-incidents.h"
 #include "tui/popup.h"
 #include "tui/why-view.h"
 #include "wire/codec.h"
@@ -32,6 +33,7 @@ typedef struct Request {
         char *id;
         char *name;
         char *done_text; /* reported if the call succeeds */
+        const char *warning; /* of a removal */
 } Request;
 
 static void request_clear(void *data) {
@@ -192,14 +194,30 @@ static const char *removal_warning(Tab tab, const void *row) {
         return "The state of the check is deleted too.";
 }
 
+/* The removal itself reports what has made the preview fail. */
+static void ask_to_remove(void *request_consumed, const ClientError *error, const Answer *preview) {
+        Request *request = request_consumed;
+        g_autofree char *title = g_strdup_printf("Remove the %s", nouns[request->tab]);
+        g_autofree char *question = g_strdup_printf("%s %s?", title, request->name);
+        g_autofree char *incidents = open_incidents_sentence(preview);
+        g_autofree char *text = g_strjoin("\n", request->warning, incidents, NULL);
+        ActionContext *context = request->context;
+
+        dialogs_push(context->dialogs,
+                        question_new(title, text, question, on_confirmed, request, request_unref));
+        context->redraw(context->userdata);
+}
+
 static void remove_row(ActionContext *context, Tab tab, const void *row) {
         Request *request = request_for(context, tab, row);
-        g_autofree char *title = g_strdup_printf("Remove the %s", nouns[tab]);
-        g_autofree char *question = g_strdup_printf("%s %s?", title, request->name);
+        g_autoptr(GString) json = g_string_new(NULL);
 
         request->done_text = g_strdup_printf("Removed %s %s.", nouns[tab], request->name);
-        dialogs_push(context->dialogs, question_new(title, removal_warning(tab, row), question, on_confirmed,
-                                                       request, request_unref));
+        request->warning = removal_warning(tab, row);
+        if (tab != TAB_ALERTS)
+                return ask_to_remove(request, /* error= */ NULL, /* preview= */ NULL);
+        open_incidents_begin_request(json, "RemoveAlert", request->id);
+        client_ask(context->client, "PreviewWarnings", g_string_append(json, "}}")->str, ask_to_remove, request);
 }
 
 /* ---- test notifications ---- */

@@ -6,6 +6,8 @@
 
 #include "base/secret.h"
 #include "display/trial-lines.h"
+#include "tui/open-incidents.h"
+#include "tui/popup.h"
 #include "tui/view.h"
 #include "wire/codec.h"
 
@@ -70,10 +72,59 @@ static void split_target(const ObjectDialog *self) {
                 form_set_remark(self->base.form, warning);
 }
 
+static void store(FormDialog *dialog) {
+        const ObjectDialog *self = (ObjectDialog *) dialog;
+        _cleanup_(secret_freep) char *json = arguments(self, /* is_trial= */ false);
+        /* The form of a built-in check has no name. */
+        g_autofree char *done = g_strdup_printf("%s %s %s.", self->row ? "Updated" : "Added",
+                        self->type->name,
+                        form_input(dialog->form, "name") ? input_text(form_input(dialog->form, "name"))
+                                                         : ((const Check *) self->row)->name);
+
+        form_dialog_call(dialog, self->row ? self->methods->edit : self->methods->add, json, "Saving …",
+                        done, /* answered= */ NULL);
+}
+
+static void on_confirmed(bool yes, void *dialog) {
+        if (yes)
+                store(dialog);
+}
+
+/* The edit itself reports what has made the preview fail. */
+static void on_previewed(
+                ActionContext *context, FormDialog *dialog, const char *error, const Answer *answer) {
+        g_autofree char *incidents = open_incidents_sentence(answer);
+
+        if (!dialog)
+                context->report(context->userdata, /* is_good= */ false, "Nothing was saved.");
+        else if (incidents)
+                dialogs_push(context->dialogs, question_new("Open incidents", incidents, "Save anyway?",
+                                on_confirmed, dialog, /* free_userdata= */ NULL));
+        else
+                store(dialog);
+}
+
+/* Only the settings of a preset can lead to other incidents. */
+static bool may_leave_incidents(const ObjectDialog *self) {
+        return self->row && self->table && self->table->preset->per_incident;
+}
+
+static void preview_edit(ObjectDialog *self) {
+        GString *text = g_string_sized_new(ARGUMENTS_BYTES);
+        _cleanup_(secret_freep) char *json = NULL;
+
+        open_incidents_begin_request(text, self->methods->edit, row_string(self, self->row, "id"));
+        g_string_append_printf(text, ",\"fields\":{\"revision\":%" G_GUINT64_FORMAT,
+                        row_revision(self, self->row));
+        object_form_append(self->base.form, self->type, /* is_new= */ false, text);
+        json = g_string_free(g_string_append(text, "}}}"), /* free_segment= */ FALSE);
+        form_dialog_call(&self->base, "PreviewWarnings", json, "Saving …", /* done_text= */ NULL,
+                        on_previewed);
+}
+
 static void save(FormDialog *dialog) {
         ObjectDialog *self = (ObjectDialog *) dialog;
-        _cleanup_(secret_freep) char *json = NULL;
-        g_autofree char *problem = NULL, *done = NULL;
+        g_autofree char *problem = NULL;
         const char *name = NULL;
 
         for (unsigned i = 0; form_input_at(dialog->form, i) && !self->collided; i++)
@@ -99,13 +150,10 @@ static void save(FormDialog *dialog) {
                 return;
         }
 
-        /* The form of a built-in check has no name. */
-        done = g_strdup_printf("%s %s %s.", self->row ? "Updated" : "Added", self->type->name,
-                        form_input(dialog->form, "name") ? input_text(form_input(dialog->form, "name"))
-                                                         : ((const Check *) self->row)->name);
-        json = arguments(self, /* is_trial= */ false);
-        form_dialog_call(dialog, self->row ? self->methods->edit : self->methods->add, json, "Saving …",
-                        done, /* answered= */ NULL);
+        if (may_leave_incidents(self))
+                preview_edit(self);
+        else
+                store(dialog);
 }
 
 static void left(FormDialog *dialog, Input *input) {

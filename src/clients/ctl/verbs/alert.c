@@ -4,10 +4,12 @@
 
 #include "base/boolean.h"
 #include "base/text.h"
+#include "ctl/alert-change.h"
 #include "ctl/alert-view.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/confirm.h"
+#include "ctl/fields.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
@@ -148,8 +150,10 @@ const Verb verb_alert_edit = {
         .type = &alert_type,
         .method = "EditAlert",
         .done = "updated",
-        .run = change_edit,
+        .run = alert_change_edit,
 };
+
+static const Flag remove_flags[] = { ALERT_CHANGE_FLAGS, {} };
 
 const Verb verb_alert_remove = {
         .name = "alert remove",
@@ -158,7 +162,8 @@ const Verb verb_alert_remove = {
         .listed_by = "ListAlerts",
         .method = "RemoveAlert",
         .done = "removed",
-        .run = change_simply,
+        .flags = remove_flags,
+        .run = alert_change_remove,
 };
 
 /* The alert may have been removed meanwhile. Then there is no advice. */
