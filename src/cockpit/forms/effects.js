@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// Says before a removal or a rename what else it affects. The daemon plans the change, and words its warnings.
+// Says before a removal, a rename or an alert's new key what else it affects. The daemon plans the change, and
+// words its warnings.
 
 import { ask } from "../access.js";
 import { el } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
+
+const OPEN_INCIDENTS = "incidents"; // as in model/warning-fields.h
 
 /** @param {DocumentWarning[]} warnings */
 const effectsBlock = warnings => warnings.length > 0 &&
@@ -23,39 +26,48 @@ export function readRemovalEffects(action, method, targets) {
 }
 
 /**
- * A new name that has other effects takes a second press of the main button.
+ * A new name that has other effects takes a second press of the main button. So does an edit after which an alert
+ * can no longer end its incidents.
  * @param {import("./form.js").Form} form
  * @param {Action} action
  * @param {Method} method
  * @param {string} id
  * @returns {() => Promise<boolean>} for submit(); false keeps the form open
  */
-export function guardRename(form, action, method, id) {
+export function guardEdit(form, action, method, id) {
     const { verb } = form.spec;
-    let explained = "";
+    let isExplained = false;
 
     function forget() {
-        explained = "";
+        isExplained = false;
         form.outcome.replaceChildren();
         form.mainButton.replaceChildren(verb);
     }
 
-    /** @param {string} name @param {DocumentWarning[]} warnings */
-    function explain(name, warnings) {
-        explained = name;
-        form.showOutcome([el("p", {}, "Nothing is saved yet. With the new name:"), effectsBlock(warnings)], []);
+    /** @param {string} intro @param {DocumentWarning[]} warnings */
+    function explain(intro, warnings) {
+        isExplained = true;
+        form.showOutcome([el("p", {}, intro), effectsBlock(warnings)], []);
         form.mainButton.replaceChildren(`${verb} anyway`);
         form.dialog.addEventListener("input", forget, { once: true });
     }
 
+    /** @param {Row} fields @returns {Promise<DocumentWarning[]>} */
+    const preview = fields => ask(action, "PreviewWarnings", method, { targets: [id], fields })
+        .then(([warnings]) => warnings, () => []); // the change itself reports what is wrong
+
     return async () => {
-        const { name } = form.changes();
-        if (!name || name === explained)
+        if (isExplained)
             return true;
-        const [warnings] = await ask(action, "PreviewWarnings", method, { targets: [id], fields: { name } })
-            .catch(() => [[]]); // the change itself reports what is wrong
-        if (warnings.length > 0)
-            explain(name, warnings);
-        return warnings.length === 0;
+        const changes = form.changes();
+        const movesAlert = method === "EditAlert" &&
+            form.controls.some(control => control.isChanged && control.field.changes_destination);
+        const ofName = changes.name ? await preview({ name: changes.name }) : [];
+        const ofKey = movesAlert ? (await preview(changes)).filter(({ field }) => field === OPEN_INCIDENTS) : [];
+        if (ofKey.length > 0)
+            explain("Nothing is saved yet.", [...ofName, ...ofKey]);
+        else if (ofName.length > 0)
+            explain("Nothing is saved yet. With the new name:", ofName);
+        return !isExplained;
     };
 }

@@ -7,7 +7,7 @@ import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
 import { changesFrom, isSame } from "./control.js";
-import { guardRename, readRemovalEffects } from "./effects.js";
+import { guardEdit, readRemovalEffects } from "./effects.js";
 import { closingForm, openForm } from "./form.js";
 import { offerServing, readServing } from "./serving.js";
 
@@ -70,7 +70,7 @@ export function editNode(peer) {
             const changes = changesFrom(peer, { name, advertise });
             if (isSame(changes, {}))
                 return true;
-            if (!await mayRename())
+            if (!await mayEdit())
                 return false;
             await change("manage-peers", "EditNode", peer.node_id, changes);
             showMessage(`Saved node ${name}.`);
@@ -78,7 +78,7 @@ export function editNode(peer) {
         },
     });
     /** @type {() => Promise<boolean>} */
-    const mayRename = guardRename(form, "manage-peers", "EditNode", peer.node_id);
+    const mayEdit = guardEdit(form, "manage-peers", "EditNode", peer.node_id);
 }
 
 /** The node is removed by now, so an error here must not pass for a failed removal. */

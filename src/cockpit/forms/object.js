@@ -7,7 +7,7 @@ import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
-import { guardRename, readRemovalEffects } from "./effects.js";
+import { guardEdit, readRemovalEffects } from "./effects.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlines } from "./headlines.js";
 import { withOneListOfAlerts } from "./notified.js";
@@ -128,12 +128,12 @@ export async function editObject(noun, read, editAgain, maySave, { pageFields = 
         verb: "Save",
         submit: () => save().catch(rebaseOnConflict),
     });
-    const mayRename = guardRename(form, "configure", `Edit${noun}`, row.id);
+    const mayEdit = guardEdit(form, "configure", `Edit${noun}`, row.id);
 
     async function save() {
         if (Object.keys(form.changes()).length === 0)
             return true;
-        if (!await mayRename() || !await maySave(form, row))
+        if (!await mayEdit() || !await maySave(form, row))
             return false;
         const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
         await reportSaved(form, `Saved ${form.values().name ?? row.name}.${remark()}`, version, editAgain);
