@@ -25,6 +25,7 @@
         X(FOUND_NAME, "the name of a check in a message")                                                   \
         X(FOUND_MARK, "a new mark \"unstable\"")                                                            \
         X(FOUND_EPISODE, "a message about such a mark")                                                     \
+        X(FOUND_RETRY, "the retry of a rejected DOWN")                                                      \
         X(FOUND_REST, "an outage that rests")                                                               \
         X(FOUND_RISE, "a rise of the level during the faults")                                              \
         X(FOUND_RETURN, "a member that goes back to the last release")                                      \
@@ -37,6 +38,7 @@
         /* The others need enough plays of this kind. */                                                    \
         X(FOUND_PAGERS, "a play with on-call services")                                                     \
         X(FOUND_SHARED_KEY, "a shared incident that a service opens")                                       \
+        X(FOUND_SHARED_TAGS, "the tags of a further request about it")                                      \
         X(FOUND_SHARED_ACK, "its acknowledgement")                                                          \
         X(FOUND_SHARED_END, "its resolution")                                                               \
         X(FOUND_MOVED, "its resolution by MOVED")                                                           \

@@ -40,6 +40,7 @@ quptime_sim = executable(
                 'oracle-reach.c',
                 'oracle-recoveries.c',
                 'oracle-rests.c',
+                'oracle-retries.c',
                 'oracle-rules.c',
                 'oracle-sharing.c',
                 'oracle-silence.c',
@@ -52,6 +53,7 @@ quptime_sim = executable(
                 'play.c',
                 'plots.c',
                 'recurring.c',
+                'rejections.c',
                 'relays.c',
                 'removals.c',
                 'resolvers.c',
@@ -79,7 +81,7 @@ test(
         timeout: 1800,
 )
 # Seeds that have once failed.
-foreach seed : ['403', '31370802', '31370985', '41001049', '41002167']
+foreach seed : ['403', '31370802', '31370985', '41001049', '41002167', '270108056']
         test('sim-' + seed, quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', seed], timeout: 300)
 endforeach
 # These all have on-call services that share incidents.

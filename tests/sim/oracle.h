@@ -21,6 +21,7 @@ typedef struct Made {
         /* It was pending until its alert was edited. A master may have died before it committed the
          * delivery. */
         bool ended_with_edit;
+        bool is_retried; /* after a rejection */
 } Made;
 
 /* A stretch of true time with one committed value, in which no node has changed its time. */
@@ -119,6 +120,7 @@ struct Oracle {
         uint64_t watched_term;
 
         usec_t failure_unreported_for; /* oracle-failures.c */
+        usec_t retry_overdue_for;      /* oracle-retries.c */
 
         /* oracle-silence.c */
         GHashTable *silences; /* check id -> SimSilence */
@@ -210,6 +212,7 @@ void outage_free(void *outage);
 /* Why the rules forbid this item, or NULL. */
 const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item);
 void outages_note(Sim *sim, const Made *made, const char *alert_id, const NoticeItem *item);
+void outages_replace_down(Sim *sim, const Made *old, const Made *new, const NoticeItem *item);
 void outages_follow(Sim *sim, const Value *after);
 void outages_watch(Sim *sim, const SimNode *master);
 char *outages_why_not_reported(Sim *sim);
@@ -258,6 +261,17 @@ void silences_note(Sim *sim, const char *alert_id, const NoticeItem *item);
 bool silences_is_told(Sim *sim, const Check *check, const Alert *alert); /* by an open CANNOT PROBE */
 void silences_follow(Sim *sim, const Incident *opened);
 
+static inline bool alert_has_tags(const Alert *alert) {
+        return alert->tags && *alert->tags && !alert->is_default;
+}
+
+/* oracle-retries.c */
+/* The notification of the value before from which a new one has taken its DOWNs, or NULL. */
+const Notice *retries_origin(const Value *before, const Notice *new);
+/* new: the same notification, or one that has taken its DOWNs. Returns whether it begins a retry. */
+bool retries_follow(Sim *sim, const Notice *old, const Notice *new);
+void retries_watch(Sim *sim, usec_t passed); /* passed: 0 for a new master */
+
 /* oracle-failures.c */
 void failures_follow(Sim *sim, const Value *before, const Incident *opened);
 void failures_expect(Sim *sim, const Value *value, const Made *down); /* of an outage that lasts */
@@ -288,6 +302,7 @@ void pagers_expect(Sim *sim, const char *alert_id, const char *key);          /*
 void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt); /* each time */
 void pagers_fail(Sim *sim, const Notice *notice);                             /* permanently */
 void pagers_follow(Sim *sim, const Value *before, const Value *after);
+unsigned pagers_count(const Sim *sim, const char *alert_id, bool only_open); /* its incidents */
 char *pagers_why_not_resolved(const Sim *sim);
 
 /* oracle-sharing.c */
