@@ -91,14 +91,23 @@ static bool is_behind_dependency(const Moment *at, const Check *check, const Ale
                has_known_dependency(at, check, alert, /* also_settling= */ sent && sent->behind);
 }
 
-/* The delay of the check plays no part here. Nor does a minute, unless the alert wakes people. */
+/* The delay of the check plays no part here. Nor does a minute, unless the alert wakes people. An alert with
+ * tags does not count for a default alert. */
 static bool has_earlier_alert(const Moment *at, const Check *check, const Alert *alert) {
-        Check undelayed = *check;
+        size_t n;
+        Record *const *records = value_slice(at->value, RECORD_ALERT, &n);
 
         if (alert->after_usec <= USEC_PER_MINUTE && alert_takes_reports(alert))
                 return false;
-        undelayed.after_usec = 0;
-        return moment_has_earlier_level(at, &undelayed, alert, check);
+        for (size_t i = 0; i < n; i++) {
+                const Alert *other = records[i]->object;
+
+                if (other->after_usec < alert->after_usec && oracle_applies(at->value, other, check) &&
+                                !moment_is_off_duty(at, other) &&
+                                !(alert->is_default && alert_has_tags(other)))
+                        return true;
+        }
+        return false;
 }
 
 /* Why an alert that does not know the mark gets no UNSTABLE now, or NULL. */

@@ -12,6 +12,7 @@ typedef struct Inbox {
         usec_t last_at;      /* true time; 0: nothing has arrived */
         GHashTable *latest;  /* ID of a check -> Made, its last notification; also by warning_key() */
         GHashTable *open;    /* ID of an incident -> the NoticeItem that began it, until its end arrives */
+        GHashTable *ended;   /* ID of an incident -> Made, its last end */
         GHashTable *doubted; /* IDs of the incidents whose beginning counts as failed, even if it arrived */
 } Inbox;
 
@@ -22,6 +23,7 @@ void inbox_free(void *data) {
         g_free(inbox->address);
         g_hash_table_unref(inbox->latest);
         g_hash_table_unref(inbox->open);
+        g_hash_table_unref(inbox->ended);
         g_hash_table_unref(inbox->doubted);
         g_free(inbox);
 }
@@ -37,6 +39,7 @@ static Inbox *inbox_of(Sim *sim, const char *alert_id, const char *address) {
         new->address = g_strdup(address);
         new->latest = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         new->open = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, notice_item_free_item);
+        new->ended = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         new->doubted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         g_ptr_array_add(sim->oracle->inboxes, new);
         return new;
@@ -62,7 +65,8 @@ static char *warning_key(const char *alert_id, const NoticeItem *item) {
         return g_strdup_printf("%s %s %d", alert_id, notice_item_check_id(item), kind);
 }
 
-/* A warning may come after later messages about its check, but not after later warnings of its kind. */
+/* A warning may come after later messages about its check, but not after later warnings of its kind. So may
+ * a DOWN that was rejected, but not after its end. */
 static void follow_order(
                 Sim *sim, Inbox *inbox, const SimAttempt *attempt, Made *made, const NoticeItem *item) {
         const char *check_id = notice_item_check_id(item);
@@ -70,6 +74,10 @@ static void follow_order(
         const Made *of_check = g_hash_table_lookup(inbox->latest, check_id);
         const Made *latest = warning ? g_hash_table_lookup(inbox->latest, warning) : of_check;
 
+        if (made->is_retried)
+                latest = g_hash_table_lookup(inbox->ended, item->incident);
+        if (inboxes_is_end(item->event) && item->event != NOTICE_MOVED)
+                g_hash_table_replace(inbox->ended, g_strdup(item->incident), made);
         if (latest && latest->position > made->position)
                 sim_fail(sim, "%s comes after a later one", attempt->name);
         if (!warning != !notice_is_warning(attempt->notice))
@@ -89,7 +97,7 @@ static void read_item(
         if (!attempt->has_template && attempt->notice->items->len <= 20 &&
                         !finding(FOUND_NAME, strstr(attempt->bytes, item->transition->check->name)))
                 sim_fail(sim, "%s does not name every check", attempt->name);
-        if (item->shared) /* oracle-pagers.c follows these */
+        if (item->shared && !g_str_equal(item->shared, item->incident)) /* oracle-pagers.c follows these */
                 return;
         if (inboxes_is_end(item->event))
                 g_hash_table_remove(inbox->open, item->incident);

@@ -6,6 +6,7 @@
  * - A shared incident names all its checks.
  * - It is not resolved while one of them is down without another open incident.
  * - Its key is resolved after its last trigger, and does not stay open without a reason.
+ * - All requests about its key have the same tags.
  * - Only an upgraded cluster sends such a key. */
 
 #include <json-glib/json-glib.h>
@@ -20,6 +21,8 @@
 /* An incident of the service. */
 typedef struct Ring {
         char *alert_id, *key;
+        char *tags;       /* of the first request about a shared key; NULL: there was none */
+        unsigned n_calls; /* how often it was opened */
         GPtrArray *items; /* of NoticeItem: the events that its text names */
         const Made *opened_by;
         bool is_open;
@@ -31,6 +34,7 @@ void ring_free(void *data) {
 
         g_free(ring->alert_id);
         g_free(ring->key);
+        g_free(ring->tags);
         g_ptr_array_unref(ring->items);
         g_free(ring);
 }
@@ -47,7 +51,7 @@ static Ring *ring_of(Sim *sim, const char *alert_id, const char *key) {
                         return ring;
         new = g_new(Ring, 1);
         *new = (Ring){ g_strdup(alert_id), g_strdup(key),
-                g_ptr_array_new_with_free_func(notice_item_free_item) };
+                .items = g_ptr_array_new_with_free_func(notice_item_free_item) };
         g_ptr_array_add(sim->oracle->rings, new);
         return new;
 }
@@ -90,6 +94,7 @@ static void trigger(Sim *sim, Ring *ring, const SimAttempt *attempt, const char 
         if (is_shared(ring) && ring->opened_by && !attempt->is_orphan)
                 sim_fail(sim, "%s opens %s again", attempt->name, ring->key);
         ring->is_open = true;
+        ring->n_calls++;
         ring->may_stay_open |= is_shared(ring) && ring->opened_by;
         ring->opened_by = g_hash_table_lookup(sim->oracle->made, attempt->notice_id);
         g_ptr_array_set_size(ring->items, 0);
@@ -125,6 +130,17 @@ static void resolve(Sim *sim, Ring *ring, const SimAttempt *attempt) {
                                         item->incident);
 }
 
+/* A cluster of the last release keeps no tags. */
+static void follow_tags(Sim *sim, Ring *ring, const SimAttempt *attempt, const char *tags) {
+        if (!is_shared(ring) || sim->is_upgraded)
+                return;
+        if (!finding(FOUND_SHARED_TAGS, ring->tags))
+                ring->tags = g_strdup(tags);
+        else if (!g_str_equal(ring->tags, tags))
+                sim_fail(sim, "%s has the tags \"%s\", and %s had \"%s\"", attempt->name, tags, ring->key,
+                                ring->tags);
+}
+
 void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
         g_autoptr(JsonNode) root = NULL;
         JsonObject *request;
@@ -139,6 +155,7 @@ void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
         type = json_object_get_string_member(request, "message_type");
         ring = ring_of(sim, attempt->alert_id, json_object_get_string_member(request, "entity_id"));
         sim_say(sim, NULL, "the service of %s gets %s for %s", ring->alert_id, type, ring->key);
+        follow_tags(sim, ring, attempt, json_object_get_string_member_with_default(request, "tags", ""));
 
         if (g_str_equal(type, "RECOVERY"))
                 resolve(sim, ring, attempt);
@@ -146,6 +163,15 @@ void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
                 (void) finding(FOUND_SHARED_ACK, is_shared(ring));
         else
                 trigger(sim, ring, attempt, json_object_get_string_member(request, "state_message"));
+}
+
+unsigned pagers_count(const Sim *sim, const char *alert_id, bool only_open) {
+        unsigned n = 0;
+
+        FOREACH (const Ring, ring, sim->oracle->rings)
+                if (g_str_equal(ring->alert_id, alert_id))
+                        n += only_open ? ring->is_open : ring->n_calls;
+        return n;
 }
 
 /* ---- what stays open ---- */

@@ -323,8 +323,14 @@ static bool has_working_default(const Value *value, const char *alert_id) {
 }
 
 static const char *against_alert_failing(const Moment *at, const Alert *alert, const NoticeItem *item) {
+        const Alert *failing = value_object(at->value, RECORD_ALERT, notice_item_check_id(item));
+
         if (strcmp(alert->id, notice_item_check_id(item)) == 0)
                 return "it is about that alert";
+        if (alert_has_tags(alert) && failing && alert_has_tags(failing) &&
+                        (g_strcmp0(item->transition->check->name, failing->name) == 0 ||
+                                        item->transition->detail))
+                return "it tells one alert with tags about another";
         if (!alert->is_default && has_working_default(at->value, notice_item_check_id(item)))
                 return "a default alert can report it";
         return moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early" : NULL;
@@ -377,6 +383,9 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                                        : "there is no such outage";
 
         pair = pair_of(outage, alert->id);
+        if (item->event == NOTICE_DOWN && pair->knows && alert_is_pager(alert) &&
+                        jobs_has_news(sim, item, pair->reminded_at))
+                return NULL; /* the scene counts these calls */
         if (item->event == NOTICE_DOWN)
                 return against_down(sim, at, outage, pair, check, alert);
         if (!pair->knows)
@@ -439,6 +448,13 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
                 pair->down = made;
                 pair->may_forget = false;
         }
+}
+
+void outages_replace_down(Sim *sim, const Made *old, const Made *new, const NoticeItem *item) {
+        Pair *pair = pair_of(find_outage(sim, item->incident), new->alert_id);
+
+        if (pair->down == old)
+                pair->down = new;
 }
 
 static bool has_hours(const Value *value, const Pair *pair) {
@@ -908,6 +924,7 @@ void outages_watch(Sim *sim, const SimNode *master) {
                 watch_outage(sim, master, outage, idle);
         silences_watch(sim, master, is_same_master ? passed : 0);
         failures_watch(sim, idle);
+        retries_watch(sim, idle);
         marks_watch(sim, master, idle);
         episodes_watch(sim, master, idle);
         oracle->watched_at = sim->now;

@@ -4,6 +4,7 @@
  * checks may and must move to a new incident. Which checks have a key is read from the Incident records.
  * oracle-pagers.c judges the result without them. */
 
+#include "model/item-note.h"
 #include "oracle.h"
 
 typedef struct SharedKey {
@@ -93,6 +94,8 @@ const char *sharing_objection(const Sim *sim, const Moment *at, const Alert *ale
 
         if (!notice_event_begins(item->event))
                 return "the service knows the incident by another key";
+        if (alert_is_pager(alert) && item_note_has(item, NOTED_FURTHER_FAILURE))
+                return item->shared && !find_key(sim, item->shared) ? NULL : "it needs a new key to call";
         if (item->shared && (!alert_is_pager(alert) || alert->separate))
                 return "the alert shares no incidents";
         if (find_key(sim, item->shared))
@@ -104,12 +107,30 @@ const char *sharing_objection(const Sim *sim, const Moment *at, const Alert *ale
 
 /* ---- commits ---- */
 
+static bool has_same_tags(const NoticeItem *a, const NoticeItem *b) {
+        char **x = a->transition->check->tags, **y = b->transition->check->tags;
+
+        for (char **tag = x; tag && *tag; tag++)
+                if (!strv_has(y, *tag))
+                        return false;
+        return (x ? g_strv_length(x) : 0) == (y ? g_strv_length(y) : 0);
+}
+
+/* No play has more than ten sets of tags. */
+static void require_same_tags(Sim *sim, const Notice *opening) {
+        FOREACH (const NoticeItem, item, opening->items)
+                if (notice_event_begins(item->event) && !has_same_tags(item, notice_first(opening)))
+                        sim_fail(sim, "checks with different tags share %s", item->shared);
+}
+
 void sharing_note(Sim *sim, const Notice *notice) {
         const char *name = notice_first(notice)->shared;
         SharedKey *key;
 
-        if (!name || find_key(sim, name))
+        if (!name || find_key(sim, name) || g_str_equal(name, notice_first(notice)->incident))
                 return;
+        if (!notice_first(notice)->thread) /* otherwise an edit may have dropped the real opening */
+                require_same_tags(sim, notice);
         key = g_new0(SharedKey, 1);
         key->opening = notice_copy(notice);
         (void) g_hash_table_insert(sim->oracle->keys, g_strdup(name), key);

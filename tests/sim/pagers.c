@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The plays with shared incidents: a rack of checks that fail together and recover one target at a time,
- * alerts for an on-call service, and operators who turn sharing off and on. */
+ * alerts for an on-call service, and operators who turn sharing off and on, and change tags. */
 
 #include "model/setting.h"
-#include "sim.h"
+#include "oracle.h"
 
 #define RACK_CHECKS_MIN 8
 #define RACK_INTERVAL_USEC (3 * USEC_PER_SEC)
@@ -47,6 +47,8 @@ void pagers_furnish(Sim *sim, Delta *delta) {
                 check->timeout = USEC_PER_SEC;
                 if (sim_chance(sim, 70))
                         check->after_usec = 0;
+                g_strfreev(check->tags); /* two sets, until operators edit them */
+                check->tags = g_strsplit(i % 3 == 0 ? "cloud" : "rack", ",", -1);
                 check->revision = 1;
                 check->order = 20 + i;
                 delta_put_object(delta, RECORD_CHECK, check);
@@ -70,7 +72,25 @@ static const char *some_edit(Sim *sim, const Alert *alert) {
         return sim_chance(sim, 30) ? "{\"separate\":true}" : "{\"remind\":[\"1m\"]}";
 }
 
-void pagers_edit(Sim *sim) {
+/* Its incident must keep the tags with which it was opened. */
+static void retag_down_check(Sim *sim) {
+        SimNode *node = operators_someone(sim);
+        const Check *check = node ? operators_some_object(sim, node, RECORD_CHECK) : nullptr;
+        const CheckStatus *status =
+                        check ? value_object(sim->oracle->newest, RECORD_STATUS, check->id) : nullptr;
+        Change *change;
+
+        if (!status || status->state != CHECK_DOWN || !g_str_has_prefix(check->name, "shelf"))
+                return;
+        change = operators_change(sim, CHANGE_EDIT, "check");
+        change->target = g_strdup(check->id);
+        change->body = g_strdup_printf(
+                        "{\"tags\":[\"%s\"]}", strv_has(check->tags, "rack") ? "cloud" : "rack");
+        sim_say(sim, node, "has an operator who wants %s", change->body);
+        operators_submit(sim, node, change);
+}
+
+static void edit_pager(Sim *sim) {
         SimNode *node = sim_chance(sim, 15) ? operators_someone(sim) : NULL;
         const Alert *alert = node ? operators_some_object(sim, node, RECORD_ALERT) : NULL;
         Change *change;
@@ -82,4 +102,9 @@ void pagers_edit(Sim *sim) {
         change->body = g_strdup(some_edit(sim, alert));
         sim_say(sim, node, "has an operator who wants %s", change->body);
         operators_submit(sim, node, change);
+}
+
+void pagers_edit(Sim *sim) {
+        edit_pager(sim);
+        retag_down_check(sim);
 }
