@@ -17,6 +17,7 @@
 #define TIMES "\"every\":\"10s\",\"grace\":\"12s\""
 #define CALL_USEC (2 * USEC_PER_SEC) /* then the job tries another node */
 #define N_PUNCTUAL 6
+#define SERVER_PAGER "server-pager"
 
 /* The core casts these votes itself, so only the job shows whether they were right. */
 void jobs_decides(Sim *sim, const CheckStatus *status) {
@@ -197,6 +198,18 @@ static void fall_silent(Sim *sim) {
                 sim_fail(sim, "the last word about a dead server is: %s", sim->scene->detail);
 }
 
+/* An on-call service calls for each failure, and has one incident open. */
+static void expect_calls(Sim *sim, unsigned n, unsigned n_open) {
+        const unsigned n_calls = pagers_count(sim, SERVER_PAGER, /* only_open= */ false);
+        const unsigned n_left = pagers_count(sim, SERVER_PAGER, /* only_open= */ true);
+
+        if (n_calls != n || n_left != n_open)
+                sim_fail(sim,
+                                "the on-call service has called %u times instead of %u, and has %u open "
+                                "incidents",
+                                n_calls, n, n_left);
+}
+
 /* Only the third failure waits for an hour, also under another master. */
 static void fail_three_times(Sim *sim) {
         unsigned n_told;
@@ -216,8 +229,12 @@ static void fail_three_times(Sim *sim) {
 }
 
 static void play_server(Sim *sim) {
-        scene_begin(sim, "\"type\":\"beat\"," TIMES);
+        scene_begin(sim, "\"type\":\"beat\",\"tags\":[\"server\"]," TIMES);
         sim->scene->beat_at = sim->now - USEC_PER_SEC;
+        scene_change(sim, CHANGE_ADD, "alert", NULL,
+                        "{\"id\":\"" SERVER_PAGER "\",\"name\":\"" SERVER_PAGER "\",\"type\":\"" PAGER_TYPE
+                        "\","
+                        "\"url\":\"https://relay-0.example/hook\",\"tags\":[\"server\"]}");
         run_server(sim, "");
         for (unsigned i = 1; i <= 2; i++) {
                 run_server(sim, "/var is full");
@@ -225,10 +242,13 @@ static void play_server(Sim *sim) {
                 scene_expect(sim, NOTICE_REMINDER, 2 * i - 2, "a server returns with its finding");
                 fall_silent(sim);
                 scene_expect(sim, NOTICE_REMINDER, 2 * i - 1, "a server dies behind a finding");
+                expect_calls(sim, 1 + i, 1);
                 sim->scene->returned_at = sim->now;
         }
         fail_three_times(sim);
+        expect_calls(sim, 5, 1);
         run_server(sim, "");
+        expect_calls(sim, 5, 0);
         scene_expect(sim, NOTICE_RECOVERED, 1, "a server is healthy again");
         fall_silent(sim);
         scene_expect(sim, NOTICE_DOWN, 2, "a healthy server dies");
