@@ -1229,6 +1229,39 @@ MUTANTS = {
         "cluster/plan-token.c", "|| is_foreign_tag(plan, *entries)", ""),
     "a token gives one part of its entry": (
         "cluster/plan-token.c", "api_token_check_tags(plan->token, check)", "api_token_check_tags(plan->token, NULL)"),
+    "a rejected DOWN is not retried": (
+        "alerts/notifier.c", "rejected_retry(pass->holds, pass->term, pass->delta);", ";"),
+    "a rejected DOWN is retried without a pause": (
+        "alerts/rejected.c", "recipient->at, holds->timing->rejected)", "recipient->at, USEC_PER_SEC)"),
+    "a rejected DOWN goes to all recipients again": (
+        "alerts/rejected.c", "if (!is_due(retries, recipient)) continue;", ""),
+    "a rejected DOWN is retried with events that are over": (
+        "alerts/rejected.c", "if (n_downs == notice->items->len)", "if (true)"),
+    "a DOWN that arrives in a new notification gets no end": (
+        "alerts/rejected.c", "replace_id(&sent->notice_id, old, new);", ""),
+    "the retry of a rejected DOWN holds back later messages": (
+        "delivery/attempt-result.c", "if (recipient->was_rejected)", "if (false)"),
+    "a DOWN is retried after the exit status 65": (
+        "alerts/rejected.c", "alert_kind(alert) != ALERT_COMMAND &&", ""),
+    "a DOWN is retried after three redirects": (
+        "delivery/attempt-result.c", "&& !is_redirected_too_often(recipient)", ""),
+    "the heartbeat hides a rejected DOWN": (
+        "core/heartbeat-url.c", "outage_is_untold(core->value) ||", ""),
+    "the heartbeat stops although another alert has ALERT FAILING": (
+        "alerts/untold.c", "|| another_has_got(value, failure, alert)", ""),
+    "the heartbeat stops although another alert has the DOWN": (
+        "alerts/untold.c",
+        "!another_has_got(value, value_object(value, RECORD_INCIDENT, item->incident), alert)", "true"),
+    "an alert with tags learns the name of another": (
+        "alerts/gather.c", "anonymous_apply(holds->value, alert, item);", ""),
+    "an alert with tags takes the warnings of a default alert": (
+        "alerts/precedence.c", "return !alert_is_for_tags(one) || !other->is_default;", "return true;"),
+    "a later alert keeps the date of a replaced certificate": (
+        "alerts/rules.c", "!needs_correction &&", ""),
+    "an acknowledgement covers a family of findings": (
+        "model/finding-memory.c", "if (mark == FINDING_COVERED)", "if (false)"),
+    "a message has two ends of one check": (
+        "wording/texts.c", "notice.items = items;", ""),
 }
 
 # The seeds up to SEEDS_MAX play no shared incidents, so these mutants get PAGER_SEEDS.
@@ -1284,7 +1317,7 @@ OF_SHARED_INCIDENTS = {
     "one check acknowledges a shared incident": (
         "alerts/shared.c", "of_key->n_unacknowledged > 0 ||", ""),
     "separate has no effect": (
-        "config/preset.c", "|| alert->separate", ""),
+        "config/preset.c", "!alert->separate &&", ""),
     "the third check waits to share an incident": (
         "alerts/shared-openings.c", "#define SINGLES_MAX 3", "#define SINGLES_MAX 1"),
     "the fourth check does not wait": (
@@ -1302,15 +1335,49 @@ OF_SHARED_INCIDENTS = {
     "one key has more names than its text can hold": (
         "alerts/shared-requests.c", "|| found->n_bytes + n_bytes > SHARED_NAMES_MAX_BYTES", ""),
     "a shared incident has the tags of its first check": (
-        "wording/texts.c", "message_context_join_tags(context, items);", ";"),
+        "wording/texts.c", "g_auto(GStrv) tags = items_join_tags(items); message_context_set_tags(context, tags);", ";"),
     "a shared incident has the tags of twenty checks": (
         "alerts/gather.c", "(n < GATHERED_LINES || item->shared)", "n < GATHERED_LINES"),
-    "the tags of a shared incident are only sorted by name": (
-        "wording/template-variables.c", "if (n_x != n_y)", "if (false)"),
+    "the frequent tags of a shared incident do not come first": (
+        "wording/tags-label.c", "g_ptr_array_sort_with_data(tags, compare_frequencies, counts);", ""),
     "a restore loses the label with the tags": (
         "alerts/inherited.c", "sent->opening->tags = TAKE_PTR(known->tags);", ""),
     "a restore loses the key of a shared incident": (
         "cluster/plan-history.c", ".shared = known.shared,", ""),
+    "checks with different tags share an incident": (
+        "alerts/shared-requests.c", "request->first.group == due->group &&", ""),
+    "each set of tags gets an incident": (
+        "alerts/tag-groups.c", "is_crowded = sets->len > TAG_GROUPS_MAX;", "is_crowded = false;"),
+    "one tag leads all incidents that it can": (
+        "alerts/tag-groups.c", "tags->pdata[turn % tags->len]", "tags->pdata[turn / TAG_GROUPS_MAX % tags->len]"),
+    "the tags of hosts lead before those of teams": (
+        "alerts/tag-groups.c", "if (a->sets->len != b->sets->len)", "if (false)"),
+    "checks without tags end in the last incident": (
+        "alerts/tag-groups.c", "return is_no_tag(a) ? -1 : 1;", "return is_no_tag(a) ? 1 : -1;"),
+    "no tag leads the last incident": (
+        "alerts/tag-groups.c", "TAG_GROUPS_MAX, last_lead)", "TAG_GROUPS_MAX, nullptr)"),
+    "a request about a shared incident has the present tags": (
+        "alerts/shared-requests.c", "added->notice->tags = g_strdup(tags);", ""),
+    "a request about an incident of one check has the present tags": (
+        "alerts/gather.c", "g->notice->tags = TAKE_PTR(tags);", ""),
+    "MOVED has the tags of the new incident": (
+        "alerts/shared-requests.c", "sent->moved_from, sent->moved_tags)", "sent->moved_from, sent->tags)"),
+    "a restore loses the tags of an opening": (
+        "alerts/inherited.c", "sent->tags = TAKE_PTR(known->tags);", ";"),
+    "a further failure is only an update": (
+        "alerts/notifier.c", "result->message == RULE_UPDATE &&", "false &&"),
+    "a further failure calls through a webhook": (
+        "alerts/further.c", "&& alert_is_on_call(alert)", "&& alert_is_per_incident(alert)"),
+    "an acknowledged finding calls when it returns": (
+        "alerts/further.c", "if (!worse_is_covered(incident, key_of(incident, finding))) return true;", "return true;"),
+    "a reminder uses up a further failure": (
+        "alerts/gather.c", "if (is_update && further_failure_calls(", "if (false && further_failure_calls("),
+    "two alerts wait for each other's MOVED": (
+        "alerts/shared.c", "&& !g_str_equal(sent->moved_from, incident->id)", ""),
+    "a relapse takes the key that MOVED will end": (
+        "alerts/shared-requests.c", "g_strcmp0(due->sent->moved_from, due->record->id) == 0", "false"),
+    "Alertmanager is not refreshed": (
+        "alerts/notifier.c", "if (batch->needs_refresh &&", "if (false &&"),
 }
 MUTANTS.update(OF_SHARED_INCIDENTS)
 
