@@ -1354,7 +1354,8 @@
       are those of CheckDocument(). The node keeps the warnings of its clients' last 64 additions, edits, removals,
       acknowledgements, notes and replacements of nodes.
       For any other version, the list is empty. If a warning concerns one field of a check or an
-      alert, field has its name.
+      alert, field has its name. The warning about the incidents that an alert can no longer end has the field
+      "incidents".
     -->
     <method name="ListWarnings">
       <arg type="t" name="version" direction="in"/>
