@@ -190,7 +190,7 @@ MUTANTS = {
     "a stale vote is fresh": (
         "verdict/check-votes.c", "return vote_instant(now_usec, MAX(span, verdict->timing.stale_min));", "return 0;"),
     "nobody suspects": (
-        "verdict/rounds.c", "return n > 0 || votes->forced;", "return votes->forced;"),
+        "verdict/rounds.c", "return n > 0 || votes->forced", "return votes->forced"),
     "a transition that failed is never judged again": (
         "verdict/verdict.c", "if (votes && votes->phase == CHECK_PHASE_PROPOSED)", "if (false)"),
     # who probes what
@@ -547,9 +547,9 @@ MUTANTS = {
         "history/recorder.c", "recorder->watch.unsure_from = recorder->watch.seen;", ""),
     # beats
     "a beat has no grace time": (
-        "core/beats.c", "now.realtime > usec_add(expected, watch->grace)", "now.realtime > expected"),
+        "core/beats.c", "now.realtime > usec_add(expected, allowance_of(watch))", "now.realtime > expected"),
     "a beat is never overdue": (
-        "core/beats.c", "now.realtime > usec_add(expected, watch->grace)", "false"),
+        "core/beats.c", "now.realtime > usec_add(expected, allowance_of(watch))", "false"),
     "a beat is dropped without a quorum": (
         "core/beats.c", "answer->outcome == CHANGE_NO_QUORUM || answer->outcome == CHANGE_UNKNOWN_OUTCOME ||", ""),
     "an absence excuses no beat": (
@@ -1158,13 +1158,21 @@ MUTANTS = {
     "probes leaves a host out": (
         "cluster/voters.c", "|| check_is_of_each_host(value, check)", ""),
     "the death of a host repairs it": (
-        "cluster/each-host.c", "| nodes_to_mask(value, reach->failed)", ""),
+        "cluster/each-host.c", "| failed_hosts(value, reach)", ""),
     "a silent host has passed again": (
         "verdict/ballot.c", "tally->lacks_pass = true;", "(void) 0;"),
     "failed hosts are committed after DOWN": (
-        "verdict/coordinator.c", "verdict_follow_transitions(coordinator->verdict, delta, now->now_usec);", ""),
+        "verdict/coordinator.c", "verdict_follow_transitions(coordinator->verdict,", "(void) (coordinator->verdict,"),
     "a host stays failed after it has passed": (
-        "verdict/next-reach.c", "(old.failed & ~passing)", "old.failed"),
+        "verdict/next-reach.c", "old.failed & ~voters_that_say(ballot, OBSERVATION_OK)", "old.failed"),
+    "one pass makes the next failure a further one": (
+        "verdict/next-reach.c", "return failed ?: old.failed;", "return failed;"),
+    "a further host is no news": (
+        "cluster/check-findings.c", "return reach ? reach->failed : nullptr;", "return nullptr;"),
+    "a further host waits for its next probe": (
+        "verdict/rounds.c", "|| each_host_has_further_suspect(votes, fresh_after)", ""),
+    "the hosts of an older outage are further failures": (
+        "verdict/next-reach.c", "old.each_host ? date : 0", "date"),
     "a host in maintenance counts": (
         "cluster/each-host.c", "| nodes_to_mask(value, probers->in_maintenance)", ""),
     "a window on all hosts covers no check": (

@@ -4,6 +4,7 @@
  * rounds of the current voters. */
 
 #include "base/hash.h"
+#include "model/findings.h"
 #include "oracle.h"
 
 static bool is_absent(const Value *value, const char *node_id) {
@@ -22,7 +23,7 @@ static bool are_all_absent(const Value *value, const Reachers *reach) {
 static bool counts_as_host(const Value *value, const Reachers *reach, const char *node_id) {
         const Probers *probers = value_object(value, RECORD_PROBERS, "");
 
-        if (strv_has(reach->failed, node_id))
+        if (findings_find(reach->failed, node_id))
                 return true;
         return strv_has(reach->nodes, node_id) && !is_absent(value, node_id) &&
                !(probers && strv_has(probers->in_maintenance, node_id));

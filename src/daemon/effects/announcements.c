@@ -357,10 +357,10 @@ static void log_earned_votes(const Value *after, const Reachers *old, const Reac
         journal_event(EVENT_VOTE_EARNED,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_DETAIL, names->str }),
-                        new->each_host ? "Check %s stands for each host. These nodes now vote on their own: %s"
-                                       : "Check %s has a private target. These nodes have reached it, and now "
-                                         "vote: %s",
-                        check->name, names->str);
+                        "Check %s %s: %s", check->name,
+                        new->each_host ? "stands for each host. These nodes now vote"
+                                       : "has a private target. These nodes have reached it, and now vote",
+                        names->str);
 }
 
 static void log_event(LocalNode *local, const Unlogged *commit, const ClusterEvent *event) {

@@ -3,8 +3,8 @@
 
 #include "alerts/silence.h"
 #include "base/names.h"
+#include "cluster/check-findings.h"
 #include "loop/journal.h"
-#include "model/beat.h"
 #include "model/findings.h"
 #include "model/reason.h"
 #include "model/to-phrase.h"
@@ -30,8 +30,7 @@ static const char *cause_of(const ClusterEvent *event) {
 
 /* It names only the further findings, but all of them. */
 static char *detail_of(const ClusterEvent *event, const Value *value, const Check *check) {
-        const Beat *beat = value_object(value, RECORD_BEAT, check->id);
-        g_autoptr(GPtrArray) findings = beat ? beat_findings(beat) : findings_new();
+        g_autoptr(GPtrArray) findings = check_findings(value, check->id);
         _cleanup_(reason_freep) Reason *late = silence_plain_reason(check);
         const usec_t known = journal_of(event->old)->findings;
 

@@ -142,8 +142,8 @@ void transport_set_token_key(Transport *transport, const JoinKey *key, usec_t ex
 
 /* questions */
 bool transport_is_up(const Transport *transport, const char *node_id);
-/* The other end of the connection to that peer. False: it is not up. *ret_is_advertised: this node would dial
- * that address too, so no forwarder of a port has put its own in its place. */
+/* The other end of the connection to that peer. False: it is not up. *ret_is_advertised: this node would
+ * dial that address too, so no forwarder of a port has put its own in its place. */
 bool transport_peer_address(
                 const Transport *transport, const char *node_id, Address *ret, bool *ret_is_advertised);
 /* since the last byte from that peer; USEC_INFINITY when it is not up */

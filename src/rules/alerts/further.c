@@ -4,6 +4,7 @@
 #include "alerts/silence.h"
 #include "alerts/waits.h"
 #include "alerts/worse.h"
+#include "cluster/check-findings.h"
 #include "config/preset.h"
 #include "model/beat.h"
 #include "model/findings.h"
@@ -18,10 +19,10 @@ static const Beat *beat_with_findings(const Value *value, const Check *check) {
         return beat && beat_has_findings(beat) ? beat : NULL;
 }
 
-/* Of ListedFinding: those that began since the alert's last message. The caller frees. */
+/* Of ListedFinding: those that began since the alert's last message. The caller frees. beat may be NULL. */
 static GPtrArray *untold_findings(
                 Holds *holds, const Check *check, const Beat *beat, const IncidentAlert *sent) {
-        if (sent->told_silence == beat->number)
+        if (beat && sent->told_silence == beat->number)
                 return findings_new();
         return worse_findings_after(holds, check, sent->told_findings);
 }
@@ -34,7 +35,7 @@ static FindingKey key_of(const Incident *incident, const ListedFinding *finding)
 static bool is_return_untold(const Incident *incident, const Beat *beat, const IncidentAlert *sent) {
         const Silence *silence = incident ? incident->silence : NULL;
 
-        return silence && sent->told_silence == silence->beat && beat->number != silence->beat;
+        return silence && beat && sent->told_silence == silence->beat && beat->number != silence->beat;
 }
 
 /* What one finding waits for, before an alert is told of it. */
@@ -106,7 +107,7 @@ RuleOutcome further_decide(Holds *holds, const Incident *incident, const Check *
         usec_t oldest_repeat = USEC_INFINITY;
         bool has_returned;
 
-        if (!beat)
+        if (!check_has_findings(holds->value, check->id))
                 return OUTCOME_ALREADY_TOLD;
         has_returned = is_return_untold(incident, beat, sent);
         untold = untold_findings(holds, check, beat, sent);
@@ -151,7 +152,7 @@ static bool has_untold_failure(
 
         if (silence_find(holds, incident, check, &silence))
                 return silence_is_untold(holds->value, incident, &silence, sent);
-        untold = beat ? untold_findings(holds, check, beat, sent) : NULL;
+        untold = untold_findings(holds, check, beat, sent);
         FOREACH (const ListedFinding, finding, untold)
                 if (!worse_is_covered(incident, key_of(incident, finding)))
                         return true;
@@ -214,8 +215,9 @@ static void tell_findings(Holds *holds, const Incident *incident, const Check *c
                         item_note_add(item, NOTED_REPORTS_AGAIN);
                 sent->told_silence = 0;
         }
-        sent->told_findings = findings_newest(beat->findings);
-        explain(holds, item, beat_failure(beat));
+        sent->told_findings = check_newest_finding(holds->value, check->id);
+        if (beat) /* the votes name the hosts that fail */
+                explain(holds, item, beat_failure(beat));
 }
 
 void further_failure_mention(const Holds *holds, const Check *check, NoticeItem *item) {
@@ -234,6 +236,6 @@ void further_failure_tell(Holds *holds, const Check *check, IncidentAlert *sent,
                 g_clear_pointer(&sent->told_times, g_free);
         if (incident && silence_find(holds, incident, check, &silence))
                 tell_silence(holds, check, &silence, sent, item);
-        else if (beat)
+        else if (check_has_findings(holds->value, check->id))
                 tell_findings(holds, incident, check, beat, sent, item);
 }

@@ -13,6 +13,7 @@
 #include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/each-host.h"
 #include "cluster/voters.h"
 #include "model/answer-reason.h"
 #include "model/beat.h"
@@ -55,10 +56,11 @@ static char *voter_names(const Value *value, const Check *check) {
         g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
         g_autoptr(GString) names = g_string_new(NULL);
         const Reachers *reach = check_reach(value, check);
-        char *const *failed = reach && reach->failed && *reach->failed ? reach->failed : NULL;
+        const uint64_t failed = reach ? failed_hosts(value, reach) : 0;
+        const Voters voters = failed != 0 ? voters_of_mask(failed) : check_voters(value, check);
 
         FOREACH (const Peer, peer, peers)
-                if (failed ? strv_has(failed, peer->node_id) : votes_on_check(value, check, peer->node_id))
+                if (voters_include(voters, value_voter_rank(value, peer->node_id)))
                         g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", peer_name(peer));
         return text_clean(names->str, NAME_MAX_BYTES);
 }

@@ -24,6 +24,7 @@
 #include "alerts/worse.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/each-host.h"
 #include "config/preset.h"
 #include "model/hold.h"
 #include "wording/request.h"
@@ -410,7 +411,8 @@ static void follow_account(Pass *pass, const Record *record, const Check *check)
 
 static void follow_server(Pass *pass, const Record *record, const Check *check) {
         const Incident *incident = draft_get(pass->draft, record);
-        const bool may_begin = value_is_server(pass->holds->value, check->id);
+        const bool may_begin = value_is_server(pass->holds->value, check->id) ||
+                               check_is_of_each_host(pass->holds->value, check);
 
         if ((incident->worse || may_begin) && has_room(pass) &&
                         !worse_is_current(pass->holds, incident, check))

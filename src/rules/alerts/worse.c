@@ -4,40 +4,31 @@
 #include <assert.h>
 
 #include "alerts/waits.h"
+#include "cluster/check-findings.h"
 #include "model/beat.h"
 #include "model/finding-returns.h"
-
-static GPtrArray *present_findings(const Holds *holds, const Check *check) {
-        const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
-
-        return beat ? beat_findings(beat) : findings_new();
-}
-
-static usec_t newest_date(const Holds *holds, const Check *check) {
-        const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
-
-        return beat && beat_has_findings(beat) ? findings_newest(beat->findings) : 0;
-}
 
 GPtrArray *worse_findings_after(Holds *holds, const Check *check, usec_t date) {
         GPtrArray *findings;
 
-        if (date == newest_date(holds, check))
+        if (date == check_newest_finding(holds->value, check->id))
                 return findings_new();
         /* A date from a clock that was far ahead must not hide all later findings. */
         if (!holds_has_happened(holds, date))
                 date = 0;
-        findings = present_findings(holds, check);
+        findings = check_findings(holds->value, check->id);
         findings_keep_after(findings, date);
         return findings;
 }
 
 usec_t worse_lasted_before(const Holds *holds, const Incident *incident, const Check *check,
                 const ListedFinding *finding) {
-        if (!incident->worse ||
+        const Beat *beat = value_object(holds->value, RECORD_BEAT, check->id);
+
+        if (!beat || !incident->worse ||
                         worse_is_covered(incident, finding_key(incident->worse->marks, finding->text)))
                 return 0;
-        return finding_lasted_before(value_object(holds->value, RECORD_BEAT, check->id), finding);
+        return finding_lasted_before(beat, finding);
 }
 
 bool worse_is_covered(const Incident *incident, FindingKey key) {
@@ -160,7 +151,7 @@ static void catch_up(const Holds *holds, const Incident *incident, const Check *
 
         *audience = (Audience){
                 .at = holds->now,
-                .findings = newest_date(holds, check),
+                .findings = check_newest_finding(holds->value, check->id),
                 .silence = silence ? silence->beat : 0,
         };
 }
@@ -179,7 +170,7 @@ static void begin_outage(Holds *holds, Incident *incident, const Check *check) {
 
 /* The longest time that an uncovered finding has lasted before its return. */
 static usec_t uncovered_before(const Holds *holds, const Incident *incident, const Check *check) {
-        g_autoptr(GPtrArray) findings = present_findings(holds, check);
+        g_autoptr(GPtrArray) findings = check_findings(holds->value, check->id);
         usec_t longest = 0;
 
         FOREACH (const ListedFinding, finding, findings)

@@ -5,6 +5,7 @@
  * target on each node, so two healthy disks must not outvote a full one.
  *
  *   DOWN   needs one voter that fails in both rounds, and names its host.
+ *          A further host that fails is a further failure, as a new finding of a server is.
  *   UP     needs every voter. After an outage, it needs those that have failed, and no other failure.
  *
  * A node becomes a voter as at a private target (cluster/reach.h), so a service that only alpha runs stays
@@ -18,6 +19,7 @@
 #include "cluster/voters.h"
 
 [[nodiscard]] bool check_is_of_each_host(const Value *value, const Check *check);
-[[nodiscard]] bool value_has_check_of_each_host(const Value *value); /* visits all Reachers */
+[[nodiscard]] bool value_has_check_of_each_host(const Value *value);            /* visits all Reachers */
+[[nodiscard]] uint64_t failed_hosts(const Value *value, const Reachers *reach); /* as Voters.mask */
 /* reach: has each_host */
 [[nodiscard]] Voters each_host_voters(const Value *value, const Reachers *reach);

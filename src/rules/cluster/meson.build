@@ -5,6 +5,7 @@ room_sources = files(
         'change-answer.c',
         'change.c',
         'changed-checks.c',
+        'check-findings.c',
         'check-server.c',
         'checks-edit.c',
         'delta.c',

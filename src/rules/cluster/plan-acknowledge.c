@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/span.h"
 #include "base/text.h"
+#include "cluster/check-findings.h"
 #include "cluster/plan.h"
 #include "model/beat.h"
 #include "model/finding-memory.h"
@@ -36,8 +37,7 @@ static bool mark_covered(Worse *worse, const GPtrArray *findings) {
 /* What a lasting acknowledgement covers stays covered. Otherwise two findings that take turns could never
  * both be acknowledged. But if there is no room for all, the present findings come first. */
 static void cover_findings(const Value *value, Incident *incident, usec_t until) {
-        const Beat *beat = value_object(value, RECORD_BEAT, incident->transition->check->id);
-        g_autoptr(GPtrArray) findings = beat ? beat_findings(beat) : NULL;
+        g_autoptr(GPtrArray) findings = check_findings(value, incident->transition->check->id);
         Worse *worse = incident->worse;
 
         if (!incident_knows_cover(incident) || !mark_covered(worse, findings)) {

@@ -192,13 +192,16 @@ void earned_move_ranks(CheckVotes *votes, const int *to, size_t n);
 /* next-reach.c */
 /* Adds the check's Reachers to the delta, if they have to change. state: after that delta */
 void next_reach_put(const Verdict *verdict, const CheckVotes *votes, CheckState state, usec_t now_usec,
-                Delta *delta);
+                usec_t realtime_usec, Delta *delta);
 
 /* each-host.c */
 #define EACH_HOST_ADDITION " (on %s)"
 void each_host_configure(Verdict *verdict, CheckVotes *votes, usec_t now_usec); /* as earned_configure() */
 /* Call this for each round that fails. Returns whether a host has failed in all rounds before it, too. */
 bool each_host_confirms_failure(CheckVotes *votes);
+/* Whether the check is down, and a further host has failed once. One round confirms that. */
+bool each_host_has_further_suspect(const CheckVotes *votes, usec_t fresh_after);
+bool slot_has_failed_twice(const BallotSlot *slot); /* in a row */
 /* As ballot_failing_answer() and ballot_reasons(), but each reason names its hosts. */
 GPtrArray *each_host_failing_answers(const Verdict *verdict, const CheckVotes *votes);
 GPtrArray *each_host_reasons(const Verdict *verdict, const CheckVotes *votes, usec_t fresh_after);

@@ -321,7 +321,7 @@ static void commit_decided(Coordinator *coordinator, const CoordinatorNow *now) 
                         drop_decided(coordinator, (unsigned) n, /* committed= */ false, now);
                         continue;
                 }
-                verdict_follow_transitions(coordinator->verdict, delta, now->now_usec);
+                verdict_follow_transitions(coordinator->verdict, delta, now->now_usec, now->realtime_usec);
                 coordinator->n_committing = (unsigned) n;
                 coordinator->commit_at = usec_add(now->now_usec, n_records * COMMIT_USEC_PER_RECORD);
                 effect = g_new0(CoordinatorEffect, 1);
@@ -599,7 +599,8 @@ CoordinatorEffect *coordinator_next(Coordinator *coordinator, const CoordinatorN
                 commit_facts(coordinator, COORDINATOR_CERTIFICATES,
                                 verdict_take_certificates(coordinator->verdict, now->now_usec), now);
                 commit_facts(coordinator, COORDINATOR_REACH,
-                                verdict_take_reach(coordinator->verdict, now->now_usec), now);
+                                verdict_take_reach(coordinator->verdict, now->now_usec, now->realtime_usec),
+                                now);
                 if (verdict_is_leading(coordinator->verdict))
                         push(coordinator, now);
         }

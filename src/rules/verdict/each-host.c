@@ -2,6 +2,7 @@
 
 /* The master's part of cluster/each-host.h: which host has failed, and the reasons that name it. */
 
+#include "cluster/each-host.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/short-list.h"
@@ -19,8 +20,7 @@ void each_host_configure(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         if (!each_host && !has_new_rule)
                 return;
         votes->ballot.each_host = each_host;
-        votes->ballot.must_pass =
-                        each_host && is_down ? nodes_to_mask(verdict->value, reach->failed) : UINT64_MAX;
+        votes->ballot.must_pass = each_host && is_down ? failed_hosts(verdict->value, reach) : UINT64_MAX;
         votes->n_hosts = (uint8_t) voters_that_reach(verdict->value, votes->check, (Earned){}).n;
         check_votes_changed(verdict, votes, now_usec);
         if (has_new_rule)
@@ -44,6 +44,28 @@ bool each_host_confirms_failure(CheckVotes *votes) {
         for (BallotSlot *slot = ballot->slots; slot < ballot->slots + ballot->n; slot++)
                 slot->fails_all_rounds = fails_round(slot) && (slot->fails_all_rounds || !is_confirmed);
         return is_confirmed;
+}
+
+bool slot_has_failed_twice(const BallotSlot *slot) {
+        return slot->observation && slot->observation->result == OBSERVATION_FAILED &&
+               slot->failing_since < usec_sub(slot->at, slot->observation->total);
+}
+
+bool each_host_has_further_suspect(const CheckVotes *votes, usec_t fresh_after) {
+        const Ballot *ballot = &votes->ballot;
+
+        if (!ballot->each_host || check_votes_state(votes) != CHECK_DOWN)
+                return false;
+        for (size_t i = 0; i < ballot->n; i++) {
+                const BallotSlot *slot = &ballot->slots[i];
+
+                if (ballot_is_fresh(ballot, i, fresh_after) &&
+                                slot->observation->result == OBSERVATION_FAILED &&
+                                !slot_has_failed_twice(slot) &&
+                                !voters_include(voters_of_mask(ballot->must_pass), slot->voter))
+                        return true;
+        }
+        return false;
 }
 
 /* ---- reasons ---- */

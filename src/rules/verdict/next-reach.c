@@ -4,7 +4,10 @@
  * decides when to look. */
 
 #include "base/list.h"
+#include "cluster/check-findings.h"
+#include "cluster/each-host.h"
 #include "cluster/secret-tries.h"
+#include "model/findings.h"
 #include "model/level.h"
 #include "verdict/check-votes.h"
 
@@ -21,7 +24,7 @@ static Reach reach_of(const Value *value, const Reachers *record) {
                 .nodes = nodes_to_mask(value, record->nodes),
                 .by_public = nodes_to_mask(value, record->by_public),
                 .contradicted = nodes_to_mask(value, record->contradicted),
-                .failed = nodes_to_mask(value, record->failed),
+                .failed = failed_hosts(value, record),
                 .trying = nodes_to_mask(value, record->trying),
                 .each_host = record->each_host,
         };
@@ -96,6 +99,34 @@ static uint64_t next_turn(
         return trying;
 }
 
+/* The last hosts stay until the rounds have confirmed their return. Otherwise one that passes now and then
+ * would be a further failure each time. */
+static uint64_t find_failed_hosts(const CheckVotes *votes, Reach old) {
+        const Ballot *ballot = &votes->ballot;
+        const bool goes_down = check_votes_state(votes) != CHECK_DOWN;
+        uint64_t failed = old.failed & ~voters_that_say(ballot, OBSERVATION_OK);
+
+        if (!old.each_host) /* the outage is older than the rule */
+                return voters_that_say(ballot, OBSERVATION_FAILED);
+        for (const BallotSlot *slot = ballot->slots; slot < ballot->slots + ballot->n; slot++)
+                if (goes_down ? slot->fails_all_rounds : slot_has_failed_twice(slot))
+                        failed |= bit_of(slot);
+        return failed ?: old.failed;
+}
+
+/* date: of the hosts that are new in the list */
+static GPtrArray *list_failures(const Value *value, const Reachers *committed, uint64_t hosts, usec_t date) {
+        g_auto(GStrv) ids = nodes_from_mask(value, hosts);
+        GPtrArray *failures = ids ? object_list_new(&listed_finding_type) : nullptr;
+
+        for (char **id = ids; id && *id; id++) {
+                const ListedFinding *known = findings_find(committed ? committed->failed : nullptr, *id);
+
+                g_ptr_array_add(failures, listed_finding_copy(known ?: &(ListedFinding){ *id, date }));
+        }
+        return failures;
+}
+
 static Reach with_earned_votes(const CheckVotes *votes, Reach old) {
         const Earned earned = votes->earned;
         const uint64_t by_public = (old.by_public | (earned.nodes & ~old.nodes)) & ~earned.privately;
@@ -123,7 +154,7 @@ static Reach next_reach(const Verdict *verdict, const CheckVotes *votes, Reach o
 
         next.each_host = place_is_each_host(votes->place_of_target);
         if (next.each_host && state == CHECK_DOWN)
-                next.failed = (old.failed & ~passing) | voters_that_say(ballot, OBSERVATION_FAILED);
+                next.failed = find_failed_hosts(votes, old);
         if (!next.each_host)
                 next.contradicted = (old.contradicted & ~passing) |
                                     (state == CHECK_UP ? find_contradicted(ballot) : 0);
@@ -133,12 +164,13 @@ static Reach next_reach(const Verdict *verdict, const CheckVotes *votes, Reach o
 }
 
 void next_reach_put(const Verdict *verdict, const CheckVotes *votes, CheckState state, usec_t now_usec,
-                Delta *delta) {
+                usec_t realtime_usec, Delta *delta) {
         const Value *value = verdict->value;
         const Reachers *committed = value_object(value, RECORD_REACH, votes->record->id);
         const Reach old = reach_of(value, committed);
         const Reach next = next_reach(verdict, votes, old, state, now_usec);
         const bool is_needless = committed && votes->place_of_target == PLACE_EXEMPT;
+        const usec_t date = MAX(realtime_usec, check_newest_finding(value, votes->record->id) + 1);
         Reachers *record;
 
         if (votes->check->disabled || (reach_equal(old, next) && !is_needless))
@@ -156,7 +188,7 @@ void next_reach_put(const Verdict *verdict, const CheckVotes *votes, CheckState 
                                                                    : nodes_from_mask(value, next.nodes);
         record->by_public = nodes_from_mask(value, next.by_public);
         record->contradicted = nodes_from_mask(value, next.contradicted);
-        record->failed = nodes_from_mask(value, next.failed);
+        record->failed = list_failures(value, committed, next.failed, old.each_host ? date : 0);
         record->trying = nodes_from_mask(value, next.trying);
         record->each_host = next.each_host;
         delta_put_object(delta, RECORD_REACH, record);
@@ -164,7 +196,8 @@ void next_reach_put(const Verdict *verdict, const CheckVotes *votes, CheckState 
 
 /* Otherwise a new master would not know which hosts have failed, and the death of one would end the
  * outage. */
-void verdict_follow_transitions(const Verdict *verdict, Delta *delta, usec_t now_usec) {
+void verdict_follow_transitions(
+                const Verdict *verdict, Delta *delta, usec_t now_usec, usec_t realtime_usec) {
         for (unsigned i = 0, n = delta->ops->len; i < n; i++) {
                 const DeltaOp *op = delta->ops->pdata[i];
                 const CheckVotes *votes = op->kind == RECORD_STATUS && op->record
@@ -173,6 +206,6 @@ void verdict_follow_transitions(const Verdict *verdict, Delta *delta, usec_t now
 
                 if (votes && votes->ballot.each_host)
                         next_reach_put(verdict, votes, ((const CheckStatus *) op->record->object)->state,
-                                        now_usec, delta);
+                                        now_usec, realtime_usec, delta);
         }
 }

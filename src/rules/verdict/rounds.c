@@ -70,7 +70,7 @@ static bool look_for_suspicion(Verdict *verdict, CheckVotes *votes, usec_t now_u
                 votes->suspected_at = now_usec;
         votes->has_unrefuted = n_unrefuted > 0;
         votes->suspected_by_many = by_many;
-        return n > 0 || votes->forced;
+        return n > 0 || votes->forced || each_host_has_further_suspect(votes, fresh_after);
 }
 
 void check_votes_judge(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {

@@ -147,9 +147,10 @@ usec_t verdict_led_since(const Verdict *verdict);
 /* checks that only some nodes reach: see cluster/reach.h */
 
 /* Master: the Reachers records to commit, or NULL. Repeats them every second until they are committed. */
-Delta *verdict_take_reach(Verdict *verdict, usec_t now_usec);
+Delta *verdict_take_reach(Verdict *verdict, usec_t now_usec, usec_t realtime_usec);
 /* Adds the Reachers that must be committed together with the transitions in the delta. */
-void verdict_follow_transitions(const Verdict *verdict, Delta *delta, usec_t now_usec);
+void verdict_follow_transitions(
+                const Verdict *verdict, Delta *delta, usec_t now_usec, usec_t realtime_usec);
 usec_t verdict_reach_deadline(const Verdict *verdict);
 
 /* the mark "unstable": see verdict/recent.h */

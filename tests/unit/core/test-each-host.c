@@ -131,6 +131,64 @@ static void test_death_repairs_nothing(void) {
         cluster_end();
 }
 
+static void acknowledge(void) {
+        g_autofree char *body = g_strdup_printf("{'all':true,'until':%" G_GUINT64_FORMAT ",'by':'ann'}",
+                        cluster_now().realtime + 24 * HOUR);
+
+        assert_done(cluster_change(CHANGE_ACKNOWLEDGE, "", nullptr, body));
+        cluster_play(MINUTE);
+}
+
+static void test_further_host_is_told(void) {
+        begin_on_all(3, DISK ",'interval':'1h'");
+        sights[1] = refused;
+        assert_mails(HOUR + MINUTE, "DOWN nas");
+        acknowledge();
+
+        /* One lost request is no news. */
+        sights[0].fails_every = 1000;
+        n_probes[0] = 999;
+        assert_mails(2 * HOUR, "");
+
+        sights[2] = outside;
+        assert_mails(HOUR + MINUTE, "STILL DOWN nas");
+        assert_mail_says(0, "connection-refused (on b); timeout (on c)");
+        assert_mails(5 * HOUR, "");
+        cluster_end();
+}
+
+static void test_host_that_passes_once_is_no_further_failure(void) {
+        begin_on_all(3, SERVICE);
+        sights[1] = refused;
+        assert_mails(MINUTE, "DOWN nas");
+        for (unsigned i = 0; i < 3; i++) {
+                const unsigned before = n_probes[1];
+
+                sights[1] = at_home;
+                while (n_probes[1] == before)
+                        cluster_play(SEC / 4);
+                sights[1] = refused;
+                assert_mails(5 * MINUTE, "");
+        }
+        cluster_end();
+}
+
+/* The upgrade wakes no one. */
+static void test_upgrade_in_an_outage(void) {
+        prepare(1);
+        cluster_begin_before_upgrade(3);
+        add_check("nas", DISK);
+        assert_mails(MINUTE, "DOWN nas");
+        host_upgrade(0);
+        host_upgrade(1);
+        g_ptr_array_set_size(cluster.mails, 0);
+        host_upgrade(2);
+        g_assert_cmpuint(cluster.mails->len, ==, 0);
+        assert_mails(15 * MINUTE, "");
+        g_assert_true(check_is_of_each_host(cluster_value(), find_check("nas")));
+        cluster_end();
+}
+
 static void test_host_that_has_passed_again_may_die(void) {
         begin_on_all(3, SERVICE);
         sights[1] = sights[2] = refused;
@@ -347,5 +405,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/each-host/one-old-certificate", test_one_old_certificate);
         g_test_add_func("/each-host/cluster-shrinks", test_cluster_shrinks);
         g_test_add_func("/each-host/upgrade", test_upgrade);
+        g_test_add_func("/each-host/further-host-is-told", test_further_host_is_told);
+        g_test_add_func("/each-host/host-that-passes-once-is-no-further-failure",
+                        test_host_that_passes_once_is_no_further_failure);
+        g_test_add_func("/each-host/upgrade-in-an-outage", test_upgrade_in_an_outage);
         return g_test_run();
 }
