@@ -97,7 +97,9 @@ def test_rejected_client_certificate():
         # The wait for a rejection is no response time, and a timeout during it is no failure.
         votes["tls", target, *identity("good"), "--slower-than=900ms"] = "ok"
         votes["tls", target, *identity("good"), "--timeout=900ms"] = "ok"
-        for ending in ssl.SSLSocket.close, ssl.SSLSocket.unwrap, lambda connection: connection.sendall(b"hello"):
+        dropped = "failed: TLS: connection closed after the server asked for a client certificate"
+        votes["tls", server(new, ssl.SSLSocket.close), *identity("good")] = dropped
+        for ending in ssl.SSLSocket.unwrap, lambda connection: connection.sendall(b"hello"):
             votes["tls", server(new, ending), *identity("good")] = "ok"
         votes["tls", target, "--ca", servers.ca] = "ok"  # it only watches the server's certificate
         expect_votes(monitor, votes)

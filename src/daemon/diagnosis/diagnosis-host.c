@@ -110,16 +110,22 @@ static int try_route(int family, const char *address) {
 }
 
 /* Documentation addresses (RFC 5737, RFC 3849) use the default route. Missing IPv6 is too common to warn. */
-static void check_networks(const LocalNode *local, GPtrArray *findings) {
+static void check_networks(const FamilyMemory *families, GPtrArray *findings) {
         int r4 = try_route(AF_INET, "192.0.2.1"), r6 = try_route(AF_INET6, "2001:db8::1");
 
-        if (r4 >= 0)
+        if (r4 >= 0 && families->ipv4 == FAMILY_UNREACHABLE)
+                finding_add(findings, "ipv4", GRADE_WARN, "check the gateway of: ip -4 route",
+                                "the gateway has no uplink: this node abstains from public IPv4 targets");
+        else if (r4 >= 0)
                 finding_add(findings, "ipv4", GRADE_OK, NULL, "default route found");
         else
                 finding_add(findings, "ipv4", GRADE_WARN, "check the routes: ip -4 route",
                                 "no default route (%s): this node abstains from remote IPv4 targets",
                                 g_strerror(-r4));
-        if (r6 >= 0)
+        if (r6 >= 0 && families->ipv6 == FAMILY_UNREACHABLE)
+                finding_add(findings, "ipv6", GRADE_OK, NULL,
+                                "the gateway has no uplink: this node abstains from IPv6-only targets");
+        else if (r6 >= 0)
                 finding_add(findings, "ipv6", GRADE_OK, NULL, "default route found");
         else
                 finding_add(findings, "ipv6", GRADE_OK, NULL,
@@ -363,7 +369,7 @@ void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArr
                 diagnosis_check_files(local, findings);
         check_clock(local, findings);
         check_icmp(local, findings);
-        check_networks(local, findings);
+        check_networks(prober_families(parts->prober), findings);
         check_limits(local, findings);
         check_load(parts->prober, findings);
         check_abstentions(local, parts->prober, CHECK_EXEC,

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "api/container.h"
 #include "cluster/reach.h"
 #include "cluster/verified-server.h"
 #include "effects/drop-journal.h"
@@ -146,6 +147,10 @@ const char *prober_abstention(const Prober *prober, const char *check_id) {
         return g_hash_table_lookup(prober->abstained, check_id);
 }
 
+const FamilyMemory *prober_families(const Prober *prober) {
+        return &prober->families;
+}
+
 bool prober_is_overloaded(const Prober *prober) {
         usec_t last = prober ? probe_context_overloaded(prober->context) : 0;
 
@@ -233,7 +238,7 @@ static bool is_down(const Prober *prober, const Check *check) {
 void prober_set_fence(const Prober *prober, Probe *probe, char *const *trusted) {
         g_auto(GStrv) interfaces = shared_interfaces(prober->local, trusted);
 
-        probe_set_fence(probe, interfaces);
+        probe_set_fence(probe, interfaces, is_in_container());
 }
 
 void prober_start(Prober *prober, const CoreEffect *effect) {

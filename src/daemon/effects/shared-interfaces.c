@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "effects/shared-interfaces.h"
 
+#include "api/container.h"
 #include "net/address-order.h"
 #include "transport/transport.h"
 
@@ -22,7 +23,7 @@ static char *interface_to(const LocalNode *local, const char *node_id) {
                 return nullptr;
         if (!address_is_private(&address) || !(is_advertised || is_dialled_privately(local)))
                 return nullptr;
-        return address_interface(&address);
+        return address_network(&address, is_in_container());
 }
 
 char **shared_interfaces(const LocalNode *local, char *const *node_ids) {

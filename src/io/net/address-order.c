@@ -54,7 +54,7 @@ bool address_has_route(const Address *address) {
 }
 
 /* The interface that has the source address. Unlike a route, that is also right for an own address. */
-char *address_interface(const Address *destination) {
+static char *address_interface(const Address *destination) {
         struct ifaddrs *list;
         char *name = NULL;
         Address source;
@@ -72,6 +72,18 @@ char *address_interface(const Address *destination) {
         }
         freeifaddrs(list);
         return name;
+}
+
+char *address_network(const Address *destination, bool is_in_container) {
+        g_autofree char *interface = address_interface(destination);
+        const AddressKey key = address_key(destination);
+        const uint8_t *b = key.bytes;
+
+        if (!interface || !is_in_container)
+                return TAKE_PTR(interface);
+        /* the first 48 bits of IPv6, and the first 16 of IPv4 */
+        return g_strdup_printf("%s %02x%02x%02x%02x%02x%02x %u.%u", interface, b[0], b[1], b[2], b[3], b[4],
+                        b[5], b[12], b[13]);
 }
 
 bool address_is_public(const Address *address) {

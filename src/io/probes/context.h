@@ -109,7 +109,6 @@ struct Probe {
 Probe *probe_start_pinned(
                 Probe *parent, const char *host, const char *address, probe_done_t done, void *userdata);
 extern const ProbeVTable each_address_probe;
-void probe_start_kind(Probe *probe); /* or its fence; may end the probe */
 
 /* probe-progress.c */
 Probe *probe_context_next(const ProbeContext *context); /* the probe to begin next; NULL: none waits */

@@ -14,7 +14,9 @@ static BodyKind kind_of(const HttpHead *head, bool expects_text) {
 
         if (is_chunked)
                 return is_page && !expects_text ? BODY_CHUNKED_PAGE : BODY_STREAM;
-        if (!announced || !g_ascii_string_to_unsigned(announced, 10, 1, G_MAXUINT64, &length, nullptr))
+        if (!announced)
+                return is_page ? BODY_DOWNLOAD : BODY_UNREAD;
+        if (!g_ascii_string_to_unsigned(announced, 10, 1, G_MAXUINT64, &length, nullptr))
                 return BODY_UNREAD;
         if (length <= BODY_ANNOUNCED_MAX_BYTES)
                 return BODY_SHORT;
@@ -32,8 +34,11 @@ void http_body_done(HttpBody *body) {
 }
 
 void http_body_feed(HttpBody *body, const char *piece, size_t n) {
-        if (body->page_end && http_body_is_awaited(body))
-                body->has_page_end = stream_search_feed(body->page_end, piece, n);
+        const bool seeks_end = body->page_end && http_body_is_awaited(body);
+
+        for (size_t i = 0; seeks_end && i < n && !body->has_page_end; i++)
+                body->has_page_end =
+                                stream_search_feed(body->page_end, &(char){ g_ascii_tolower(piece[i]) }, 1);
         body->n_bytes += n;
 }
 
@@ -59,7 +64,7 @@ bool http_body_fails_at_timeout(const HttpBody *body, usec_t silence_usec, usec_
         case BODY_LONG_PAGE:
                 return has_stalled || body->n_bytes == 0;
         case BODY_CHUNKED_PAGE: /* it may be a stream, whose usual pause exceeds half of a short timeout */
-                return has_stalled && silence_usec >= STREAM_USEC;
+                return (has_stalled || body->n_bytes == 0) && silence_usec >= STREAM_USEC;
         case BODY_STREAM:
                 return false;
         default:

@@ -12,11 +12,12 @@
  *   more             another        the first piece     nothing has come
  *   none, in chunks  HTML           64 KiB              the page has stalled
  *   none, in chunks  another        64 KiB, for 1 s     never
- *   none             any            nothing             never
+ *   none             HTML           the first piece     nothing has come
+ *   none             another        nothing             never
  *
- * A page has stalled if it lacks "</html>", and nothing has come for half of the timeout. So with a timeout
- * of 10 s, a page that sends its beginning and then waits for a dead database fails. A log that grows by a
- * line every 3 s passes. */
+ * A page has stalled if it is still empty, or if it lacks "</html>" and nothing has come for half of the
+ * timeout. So with a timeout of 10 s, a page that sends its beginning and then waits for a dead database
+ * fails. A log that grows by a line every 3 s passes. */
 
 #include "base/usec.h"
 #include "net/http-head.h"

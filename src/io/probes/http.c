@@ -784,7 +784,9 @@ static void time_out(Http *http) {
                 const usec_t silence = now_boottime() - http->heard_usec;
 
                 facts.verdict = http_response_judge(http->response, /* whole= */ false, &finding);
-                facts.lacks_body = http_body_fails_at_timeout(body, silence, http->probe->timeout);
+                /* For an inverted check, the head already shows that the page is open. */
+                facts.lacks_body = !http->probe->check->invert &&
+                                   http_body_fails_at_timeout(body, silence, http->probe->timeout);
                 if (facts.verdict != RESPONSE_OK)
                         phase = ": the body has not ended, and is not as expected so far";
                 else

@@ -175,11 +175,12 @@ static void finish_unstarted(Probe *probe, int error) {
         probe_finish(probe, OBSERVATION_ABSTAINED, detail);
 }
 
-void probe_start_kind(Probe *probe) {
+/* May end the probe. */
+static void probe_start_kind(Probe *probe) {
         int r;
 
         if (probe->fence)
-                return secret_fence_start(probe);
+                return secret_fence_start(probe, probe_start_kind);
         r = probe->vtable->start(probe);
         if (r < 0)
                 finish_unstarted(probe, r);

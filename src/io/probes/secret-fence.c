@@ -12,13 +12,16 @@ constexpr uint16_t ANY_PORT = 80; /* a route needs one */
 
 struct SecretFence {
         char **interfaces;
+        bool is_in_container;
         char *host;
         Resolve *lookup;
+        void (*passed)(Probe *probe);
 };
 
-void probe_set_fence(Probe *probe, char *const *interfaces) {
+void probe_set_fence(Probe *probe, char *const *interfaces, bool is_in_container) {
         probe->fence = g_new0(SecretFence, 1);
         probe->fence->interfaces = g_strdupv((char **) interfaces);
+        probe->fence->is_in_container = is_in_container;
 }
 
 SecretFence *secret_fence_free(SecretFence *fence) {
@@ -42,7 +45,7 @@ static bool may_be_stranger(const SecretFence *fence, const Address *address) {
                 return false;
         if (!address_has_route(address)) /* nothing can be sent there */
                 return false;
-        interface = address_interface(address);
+        interface = address_network(address, fence->is_in_container);
         return !interface || !strv_has(fence->interfaces, interface);
 }
 
@@ -60,6 +63,7 @@ static void withhold(Probe *probe, const ResolveAnswer *answer) {
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         Probe *probe = userdata;
+        void (*const passed)(Probe *) = probe->fence->passed;
 
         probe->fence->lookup = nullptr;
         if (answer->result != RESOLVE_FOUND) {
@@ -72,12 +76,13 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 
         probe->fence = secret_fence_free(probe->fence);
         probe->began_usec = now_boottime(); /* this lookup is no response time */
-        probe_start_kind(probe);
+        passed(probe);
 }
 
-void secret_fence_start(Probe *probe) {
+void secret_fence_start(Probe *probe, void (*passed)(Probe *probe)) {
         SecretFence *fence = probe->fence;
 
+        fence->passed = passed;
         fence->host = check_target_host(probe->check) ?: g_strdup("");
         fence->lookup = resolve_start_in(probe->resolver, probe_dial_options(probe).family, fence->host,
                         ANY_PORT, probe->patience, on_resolved, probe);

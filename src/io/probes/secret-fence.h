@@ -9,10 +9,12 @@
 typedef struct SecretFence SecretFence;
 
 /* Call it right after probe_start(). The probe abstains if its target is private, unless this node reaches
- * each of its addresses through one of these interfaces. They are copied, and may be none. */
-void probe_set_fence(Probe *probe, char *const *interfaces);
+ * each of its addresses through one of these results of address_network(). They are copied, and may be
+ * none. */
+void probe_set_fence(Probe *probe, char *const *interfaces, bool is_in_container);
 
 /* Private to probes/. */
-void secret_fence_start(Probe *probe); /* ends the probe, or frees the fence and starts the kind */
+/* Ends the probe, or frees the fence and calls `passed`. */
+void secret_fence_start(Probe *probe, void (*passed)(Probe *probe));
 void secret_fence_expire(Probe *probe);
 SecretFence *secret_fence_free(SecretFence *fence);

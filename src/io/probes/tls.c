@@ -59,7 +59,8 @@ static void rejection_await(TlsProbe *tls) {
                         CLOCK_BOOTTIME, REJECTION_WAIT_USEC, 10 * USEC_PER_MSEC, on_no_rejection, tls);
 }
 
-/* Only an alert is a rejection. A server that has accepted the certificate may greet, or just close. */
+/* A server that has accepted the certificate may greet, or say goodbye. Most others send an alert, but
+ * Node.js only drops the connection. */
 static void rejection_continue(TlsProbe *tls) {
         char byte;
         const ssize_t n = gnutls_record_recv(tls->client.session, &byte, sizeof(byte));
@@ -67,7 +68,7 @@ static void rejection_continue(TlsProbe *tls) {
 
         if (n == GNUTLS_E_AGAIN || n == GNUTLS_E_INTERRUPTED)
                 return;
-        if (n != GNUTLS_E_FATAL_ALERT_RECEIVED)
+        if (n >= 0 || !gnutls_error_is_fatal((int) n))
                 return tls_pass(tls);
         fault = tls_session_fault(tls->client.session, (int) n, /* in_handshake= */ false);
         tls_client_fail(&tls->client, &fault, /* hint= */ NULL);

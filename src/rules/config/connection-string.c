@@ -27,7 +27,7 @@ typedef struct Scheme {
 /* What the string says, before the kind chooses from it. */
 typedef struct Parts {
         char *host, *port, *user, *password, *database;
-        bool tls, names_ca;
+        bool tls, names_ca, names_service;
 } Parts;
 
 static void parts_done(Parts *parts) {
@@ -74,6 +74,8 @@ static void take_parameter(Parts *parts, const char *key, size_t length, const c
                 parts->tls = parts->tls || g_ascii_strcasecmp(value, "true") == 0;
         else if (is_one_of(key, length, "sslrootcert sslca ssl-ca ssl_ca ssl_ca_certs tlscafile"))
                 parts->names_ca = true;
+        else if (is_one_of(key, length, "service"))
+                parts->names_service = true;
 }
 
 /* ---- URLs ---- */
@@ -251,6 +253,8 @@ static const char *make_target(const Parts *parts, char **ret) {
 static const char *complete_grpc(Parts *parts) {
         if (text_is_set(parts->database))
                 return THE_STRING "has a path; remove it, and enter a service separately";
+        if (parts->names_service)
+                return THE_STRING "names a service; remove it, and enter it separately";
         if (!text_is_set(parts->port) && parts->tls)
                 replace(&parts->port, g_strdup("443"));
         return text_is_set(parts->port) ? NULL : THE_STRING "names no port; for example grpc://orders:50051";

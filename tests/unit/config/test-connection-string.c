@@ -93,6 +93,7 @@ static void test_refusals(void) {
                 { CHECK_MYSQL, "Host=db;Uid=ann;Pwd=hush;", ".NET" },
                 { CHECK_GRPC, "grpc://orders", "names no port" },
                 { CHECK_GRPC, "grpcs://orders/shop.Orders", "has a path" },
+                { CHECK_GRPC, "grpcs://orders?service=shop.Orders", "names a service" },
                 { CHECK_HTTP, "grpc://orders:50051", "of the type grpc" },
                 { CHECK_TCP, "redis://:hush@cache", "of the type redis" },
                 { CHECK_HTTP, "redis://:hush@cache", "of the type redis" },

@@ -40,7 +40,11 @@ static void test_timeout(void) {
                 { HTTP2 HTML, "<html></html>\n", 10000, false },
                 { HTTP1 CHUNKED "Content-Type: text/event-stream\n", "", 10000, false },
                 { HTTP2, "", 10000, false },
-                { HTTP1 HTML, "", 10000, false },
+                { HTTP1 CHUNKED HTML, "", 4000, true }, /* the head came late */
+                { HTTP1 CHUNKED HTML, "<HTML></HTML>", 10000, false },
+                { HTTP1 HTML, "", 10000, true },
+                { HTTP1 HTML, "<html>", 10000, false },
+                { HTTP1, "", 10000, false },
                 { HTTP1 HTML "Content-Length: 0\n", "", 10000, false },
         };
 
