@@ -130,6 +130,20 @@ def test_a_brief_failure_keeps_its_reason():
         assert (down["event"], down.get("detail")) == ("down", "the job failed: disk full"), down
 
 
+def test_recovered_names_a_failure_that_down_could_not():
+    with Cluster(1) as cluster:
+        node, receiver = cluster.up().nodes[0], harness.Webhook().start()
+        cluster.cleanup.callback(receiver.stop)
+        node.quctl("alert", "add", "webhook", "ops", "--default", "--url", receiver.url)
+        node.quctl("check", "add", "beat", "backup", "--every", "1d", "--max-runtime", "1s")
+        node.quctl("beat", "backup", "--start")
+        wait_for("the DOWN", lambda: receiver.requests)
+        node.quctl("beat", "backup", "--fail", "--message", "disk full")
+        node.quctl("beat", "backup")
+        wait_for("the RECOVERED", lambda: len(receiver.requests) > 1)
+        assert receiver.requests[1][2]["note"] == "a run failed in between: disk full", receiver.requests[1][2]
+
+
 def test_the_delay_of_a_timer_is_kept():
     """Also by a restore, whether the job's last beat is restored or too old."""
     def delays(node):

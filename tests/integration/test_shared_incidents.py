@@ -8,12 +8,14 @@ import contextlib
 import json
 import os
 import re
+import shlex
 import ssl
 import subprocess
 import time
 from dataclasses import dataclass
 from typing import Any
 
+import harness
 from harness import REAL_DELAYS, Cluster, HttpTarget, Node, Webhook, main, wait_for
 from tls_servers import Certificate
 
@@ -206,6 +208,10 @@ def test_a_change_of_the_alert_names_the_open_incidents_first() -> None:
 
         assert loss in node.quctl("alert", "edit", "pager", "--key", "n" * 32, "--dry-run").stderr
         assert loss not in node.quctl("alert", "edit", "pager", "--severity", "error", "--dry-run").stderr
+        line = f"echo {'n' * 32} | {shlex.quote(str(harness.QUCTL))} alert edit pager --key-file -"
+        asked = subprocess.run(["script", "-qec", line, "/dev/null"], input="n\n", env=node.env(), capture_output=True,
+                               text=True, timeout=60)
+        assert asked.returncode == 1 and "Change the alert anyway?" in asked.stdout, asked
         shown = node.quctl("config", "show").stdout
         for text, strands in ((shown.replace("type: pagerduty", "type: pagerduty\n    remind: [1h]"), False),
                               (re.sub(r"(?m)^( +key:).*", rf"\1 {'n' * 32}", shown), True)):

@@ -1188,7 +1188,7 @@ MUTANTS = {
     "every node sends the secret": (
         "core/probing.c", "secret_fence_of(core->value, check->object, core->node_id)", "NULL"),
     "the oldest node tries before the taker": (
-        "cluster/plan-check.c", "if (after && gives_first_turn(plan, after))", "if (false)"),
+        "cluster/plan-check.c", "if (!after || !gives_first_turn(plan, after))", "if (true)"),
     "one failure ends the taker's turn": (
         "verdict/earned.c", "return probe->round != 0 ||", "return true ||"),
     "no node gets the next turn": (

@@ -61,7 +61,7 @@ static void all_have_passed(Sim *sim, const Value *value, const Reachers *reach)
 
         if (check && has_moving_name(check))
                 return;
-        if (!check || check->disabled || !is_private(check)) {
+        if (!check || (check->disabled && reach->nodes) || !is_private(check)) {
                 sim_fail(sim, "%s has earned votes, and probes no private target", reach->check_id);
                 return;
         }

@@ -151,6 +151,7 @@ def test_a_failure_while_the_host_is_offline():
         assert [LATE in text for text in texts(smtp, "DOWN")].count(False) == 1, smtp.subjects()
         await_late_failure(smtp, "lenient")
         await_recovery(smtp, "plain")
+        assert any("a run failed in between" in text for text in texts(smtp, "RECOVERED")), smtp.subjects()
 
 
 def test_a_failure_while_the_node_is_off():

@@ -40,7 +40,7 @@ def test_move_break_and_grow() -> None:
         becomes(new, "web", "up")
         assert is_whole(new)
 
-        new.quctl("check", "add", "tcp", "own port", "localhost:9900", "--interval", "1h")
+        new.quctl("check", "add", "exec", "own port", "check_backups -d /srv", "--interval", "1h")
         old.quctl("node", "reset", "--yes")
         for node in old, third:
             assert "--nodes" in node.quctl("join", new.quctl("-q", "node", "invite").stdout.strip()).stderr

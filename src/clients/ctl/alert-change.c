@@ -2,7 +2,6 @@
 #include "ctl/alert-change.h"
 
 #include "api/answer.h"
-#include "base/list.h"
 #include "base/secret.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
@@ -10,7 +9,6 @@
 #include "ctl/document.h"
 #include "ctl/fields.h"
 #include "ctl/output.h"
-#include "model/warning-fields.h"
 
 /* The arguments of PreviewWarnings(). The caller overwrites and frees them. */
 static char *preview_request(const Context *context, const Arguments *arguments) {
@@ -48,15 +46,15 @@ static bool is_confirmed(Context *context, const Arguments *arguments, const cha
         _cleanup_(secret_freep) char *json = preview_request(context, arguments);
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = nullptr;
+        const char *stranded;
 
         if (client_call(context->client, "PreviewWarnings", json, &answer, &error) < 0)
                 return true;
-        FOREACH (const DocumentWarning, warning, answer->warnings)
-                if (g_strcmp0(warning->field, WARNING_FIELD_INCIDENTS) == 0) {
-                        warn("%s", warning->text);
-                        return ask_yes(question);
-                }
-        return true;
+        stranded = warnings_find_stranded(answer->warnings);
+        if (!stranded)
+                return true;
+        warn("%s", stranded);
+        return ask_yes(question);
 }
 
 static ExitStatus run(Context *context, const Arguments *arguments, const char *question,
@@ -65,6 +63,7 @@ static ExitStatus run(Context *context, const Arguments *arguments, const char *
 
         if (arguments_bool(arguments, FLAG_DRY_RUN))
                 return dry_run(context, arguments);
+        ask_at_terminal();
         if (arguments_bool(arguments, FLAG_YES) || !ask_is_welcome(context))
                 return change(context, arguments);
 

@@ -13,6 +13,7 @@
 
 #include "base/file-text.h"
 
+#include "base/cleanup.h"
 #include "ctl/output.h"
 #include "model/invitation.h"
 
@@ -22,6 +23,14 @@ bool ask_possible(void) {
 
 bool ask_is_welcome(const Context *context) {
         return wants_text(context) && ask_possible() && output_is_terminal();
+}
+
+void ask_at_terminal(void) {
+        const bool is_piped = !ask_possible() && output_is_terminal();
+        _cleanup_(closep) int terminal = is_piped ? open("/dev/tty", O_RDONLY | O_CLOEXEC) : -EBADF;
+
+        if (terminal >= 0)
+                (void) dup2(terminal, STDIN_FILENO);
 }
 
 /* Signals are unblocked only here, so none is lost just before a blocking read. */

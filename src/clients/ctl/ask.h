@@ -15,6 +15,8 @@
 bool ask_possible(void);
 /* True if a person also sees the output, and has asked for neither JSON nor silence. */
 bool ask_is_welcome(const Context *context);
+/* Replaces a pipe by the terminal, if the output goes there. Call it after the pipe was read. */
+void ask_at_terminal(void);
 
 /* Prints the question and reads a line, also from a pipe, because scripts for qu answer that way. Only "y"
  * and "yes" in any case mean yes. */

@@ -17,6 +17,7 @@
 #include "ctl/verbs.h"
 #include "display/text.h"
 #include "model/remedy.h"
+#include "model/warning-fields.h"
 #include "wire/codec.h"
 
 /* ---- calls ---- */
@@ -252,12 +253,24 @@ void differences_propose(const Context *context, const GPtrArray *differences) {
                 show_one(context, row, verb_of(row), color);
 }
 
+static bool is_about_incidents(const DocumentWarning *warning) {
+        return g_strcmp0(warning->field, WARNING_FIELD_INCIDENTS) == 0;
+}
+
+const char *warnings_find_stranded(const GPtrArray *warnings) {
+        FOREACH (const DocumentWarning, warning, warnings)
+                if (is_about_incidents(warning))
+                        return warning->text;
+        return NULL;
+}
+
 void warnings_show(const GPtrArray *warnings, const char *label) {
         assert(warnings);
 
         for (unsigned i = 0; i < warnings->len; i++) {
                 const DocumentWarning *row = g_ptr_array_index(warnings, i);
-                const bool has_path = label && row->field && *row->field; /* a position in that file */
+                /* a position in that file */
+                const bool has_path = label && text_is_set(row->field) && !is_about_incidents(row);
                 const Diagnostic warning = { .line = (unsigned) row->line,
                         .column = (unsigned) row->column,
                         .field = has_path ? row->field : NULL,

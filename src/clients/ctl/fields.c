@@ -17,7 +17,9 @@ static const Flag dry_run_flag = {
 };
 
 static const Flag alert_edit_flags[] = {
-        { .name = FLAG_RELOAD_PRESET, .type = FLAG_BOOL, .help = "Use the version of the preset that this node has" },
+        { .name = FLAG_RELOAD_PRESET,
+                .type = FLAG_BOOL,
+                .help = "Use the version of the preset that this node has" },
         ALERT_CHANGE_FLAGS,
 };
 

@@ -11,7 +11,8 @@
 #define FLAG_YES "yes"                     /* of "alert edit" and "alert remove" */
 
 #define ALERT_CHANGE_FLAGS \
-        { .name = FLAG_YES, .letter = 'y', .type = FLAG_BOOL, .help = "Do not ask if incidents would stay open" }, \
+        { .name = FLAG_YES, .letter = 'y', .type = FLAG_BOOL, \
+                .help = "Do not ask if incidents would stay open" }, \
         { .name = FLAG_DRY_RUN, .type = FLAG_BOOL, .help = "Only show what else the change affects" }
 
 #define FLAG_RELOAD_PRESET "reload-preset" /* of "alert edit" */

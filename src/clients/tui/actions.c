@@ -217,7 +217,8 @@ static void remove_row(ActionContext *context, Tab tab, const void *row) {
         if (tab != TAB_ALERTS)
                 return ask_to_remove(request, /* error= */ NULL, /* preview= */ NULL);
         open_incidents_begin_request(json, "RemoveAlert", request->id);
-        client_ask(context->client, "PreviewWarnings", g_string_append(json, "}}")->str, ask_to_remove, request);
+        g_string_append(json, "}}");
+        client_ask(context->client, "PreviewWarnings", json->str, ask_to_remove, request);
 }
 
 /* ---- test notifications ---- */

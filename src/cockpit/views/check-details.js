@@ -24,12 +24,15 @@ function voteCells(vote, namesNodes) {
 }
 
 /** @param {Explanation} explanation @param {boolean} namesNodes */
-function votes({ votes: rows, majority, voters, rounds_needed: rounds }, namesNodes) {
+function votes({ votes: rows, majority, voters, rounds_needed: rounds, each_host: eachHost }, namesNodes) {
     const titles = ["Node", "Result", "When", "Lookup", "Connect", "TLS", "First byte", "Total", "Address", "Detail"];
     const who = voters > 1 ? `${majority} of ${voters} nodes see` : "the probes show";
+    const rule = eachHost
+        ? `Each node probes its own host. One host that fails ${rounds} times in a row is an outage.`
+        : `The state changes when ${who} the other one, ${rounds} times in a row.`;
     return [
         table(namesNodes ? "Votes" : "Timings", titles, rows.map(vote => voteCells(vote, namesNodes))),
-        el("p", { class: "small dim" }, `The state changes when ${who} the other one, ${rounds} times in a row.`),
+        el("p", { class: "small dim" }, rule),
     ];
 }
 

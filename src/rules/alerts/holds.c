@@ -166,7 +166,7 @@ static const Period *last_selecting(const Holds *holds, const Check *check) {
 
 /* Of the last periods of the check's hosts, the one that ends first. NULL: one of them has none. */
 static const Period *last_on_all_hosts(const Holds *holds, const Check *check) {
-        const uint64_t hosts = holds->periods->len > 0 ? check_hosts(holds->value, check) : 0;
+        const uint64_t hosts = holds->periods->len > 0 ? check_hosts_of_outage(holds->value, check) : 0;
         const Period *first = NULL;
 
         for (size_t i = 0; hosts != 0 && i < value_n_voters(holds->value); i++) {

@@ -2,7 +2,8 @@
 #pragma once
 
 /* A mail server may answer 550 for three minutes, because of a mistake of its own. So a rejected DOWN is
- * retried every 15 minutes while its check is down, and at once after an edit or a successful test.
+ * retried every 15 minutes while its check is down, and at once after an edit or a successful test. So is
+ * the STILL DOWN about a further failure.
  *
  * Between two retries the recipient stays DELIVERY_REFUSED, so no other message waits for it. A retry makes
  * it pending again, until each node has had one attempt: delivery/attempt-result.c. The other recipients

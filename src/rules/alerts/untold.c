@@ -12,9 +12,10 @@ static bool has_reached_anyone(const Notice *notice) {
         return false;
 }
 
-static bool begins(const Notice *notice, const Incident *incident) {
+static bool brings_news(const Notice *notice, const Incident *incident, const IncidentAlert *sent) {
         FOREACH (const NoticeItem, item, notice->items)
-                if (notice_event_begins(item->event) && g_strcmp0(item->incident, incident->id) == 0)
+                if (g_strcmp0(item->incident, incident->id) == 0 &&
+                                notice_item_brings_news(notice, item, sent))
                         return true;
         return false;
 }
@@ -29,8 +30,9 @@ static bool has_got(const Value *value, const Incident *incident, const Incident
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                if (notice->created == sent->down_at && begins(notice, incident))
-                        return has_reached_anyone(notice);
+                if (notice->created >= sent->down_at && brings_news(notice, incident, sent) &&
+                                !has_reached_anyone(notice))
+                        return false;
         }
         return true;
 }

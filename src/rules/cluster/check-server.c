@@ -39,6 +39,13 @@ static char *server_of(const Check *check) {
         return g_ascii_strdown(server, -1);
 }
 
+bool check_has_same_port(const Check *a, const Check *b) {
+        g_autofree char *host_a = NULL, *host_b = NULL;
+        uint16_t port_a, port_b;
+
+        return split_target(a, &host_a, &port_a) && split_target(b, &host_b, &port_b) && port_a == port_b;
+}
+
 bool check_has_same_server(const Check *a, const Check *b) {
         g_autofree char *x = NULL, *y = NULL;
 

@@ -7,3 +7,5 @@
 
 /* The same host, port and server name, in any spelling. */
 bool check_has_same_server(const Check *a, const Check *b);
+/* False if one of them has no port. */
+bool check_has_same_port(const Check *a, const Check *b);

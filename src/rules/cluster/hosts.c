@@ -29,6 +29,12 @@ uint64_t check_hosts(const Value *value, const Check *check) {
                                                      : 0;
 }
 
+uint64_t check_hosts_of_outage(const Value *value, const Check *check) {
+        const Reachers *reach = check_reach(value, check);
+
+        return reach && reach->failed ? failed_hosts(value, reach) : check_hosts(value, check);
+}
+
 const Check *check_of_node(const Value *value, size_t rank) {
         return value_object(value, RECORD_CHECK, value_voter(value, rank));
 }
@@ -47,7 +53,7 @@ static uint64_t selected_nodes(const Value *value, const Period *period) {
         return nodes;
 }
 
-uint64_t nodes_in_maintenance(const Value *value, usec_t realtime_usec, usec_t longer) {
+uint64_t nodes_in_maintenance(const Value *value, usec_t realtime_usec) {
         uint64_t nodes = 0;
         size_t n;
         Record *const *records = value_slice(value, RECORD_PERIOD, &n);
@@ -55,7 +61,7 @@ uint64_t nodes_in_maintenance(const Value *value, usec_t realtime_usec, usec_t l
         for (size_t i = 0; i < n; i++) {
                 const Period *period = records[i]->object;
 
-                if (period->start <= realtime_usec && realtime_usec < usec_add(period->end, longer))
+                if (period->start <= realtime_usec && realtime_usec < period->end)
                         nodes |= selected_nodes(value, period);
         }
         return nodes;

@@ -19,11 +19,12 @@
 const Check *check_sole_node(const Value *value, const Check *check);
 /* As Voters.mask: the nodes on whose hosts the check's targets run. 0: none, or that is not known. */
 uint64_t check_hosts(const Value *value, const Check *check);
+/* The same, but only the hosts that have failed, while a check of each host is down. */
+uint64_t check_hosts_of_outage(const Value *value, const Check *check);
 /* The check of the node with that rank, or NULL. */
 const Check *check_of_node(const Value *value, size_t rank);
-/* As Voters.mask: the nodes that a period selects by name or tag, at that instant or within `longer`
- * before. */
-uint64_t nodes_in_maintenance(const Value *value, usec_t realtime_usec, usec_t longer);
+/* As Voters.mask: the nodes that a period selects by name or tag, at that instant. */
+uint64_t nodes_in_maintenance(const Value *value, usec_t realtime_usec);
 
 /* Whether the period covers the check: by itself, or through the node that it runs on. */
 bool period_reaches(const Value *value, const Period *period, const Check *check);

@@ -13,22 +13,34 @@
 #include "model/incident.h"
 #include "model/level.h"
 #include "model/peer.h"
+#include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 #include "wire/codec.h"
 
 #define RUN_MAX_USEC (365 * USEC_PER_DAY) /* a longer duration comes from a wrong clock */
 
+static bool has_same_schedule(const Check *before, const Check *after) {
+        return before->every == after->every && g_str_equal(before->schedule ?: "", after->schedule ?: "");
+}
+
+/* A job that has got other times may have left its timer. If it has not, its next beat says so. */
+static usec_t kept_start_delay(const Beat *last, const Check *before, const Check *after) {
+        if (!last || !before || !after)
+                return last ? last->start_delay : 0;
+        return has_same_schedule(before, after) && before->grace == after->grace ? last->start_delay : 0;
+}
+
 /* New times do not apply to the past. But they do not excuse a beat that is missing already. */
 static void reschedule(Plan *plan, const Check *before, const Check *after) {
         const CheckStatus *status = value_object(plan->value, RECORD_STATUS, after->id);
-        Beat *beat;
+        const Beat *last = value_object(plan->value, RECORD_BEAT, after->id);
+        _cleanup_(beat_freep) Beat *beat = beat_copy(last);
 
-        if ((before->every == after->every && g_str_equal(before->schedule ?: "", after->schedule ?: "")) ||
-                        (status && status->state == CHECK_DOWN))
-                return;
-        beat = beat_copy(value_object(plan->value, RECORD_BEAT, after->id));
-        beat->rescheduled_at = plan->change->asked_at;
-        delta_put_object(plan->delta, RECORD_BEAT, beat);
+        if (!has_same_schedule(before, after) && !(status && status->state == CHECK_DOWN))
+                beat->rescheduled_at = plan->change->asked_at;
+        beat->start_delay = kept_start_delay(last, before, after);
+        if (!beat_equal(beat, last))
+                delta_put_object(plan->delta, RECORD_BEAT, TAKE_PTR(beat));
 }
 
 static bool gives_first_turn(const Plan *plan, const Check *check) {
@@ -36,19 +48,50 @@ static bool gives_first_turn(const Plan *plan, const Check *check) {
                value_n_voters(plan->value) > 1 && check_exposes_secret(plan->value, check);
 }
 
-/* before may be NULL. after: NULL if the check is removed or disabled */
+/* As Voters.mask: the nodes that had the secret's server before the edit. It may come from a rented host. */
+static uint64_t former_probers(const Value *value, const Check *before, const Check *after) {
+        const Reachers *record = value_object(value, RECORD_REACH, after->id);
+        uint64_t nodes = 0;
+
+        if (!before || !check_has_same_server(before, after))
+                return 0;
+        for (size_t i = 0; before->nodes && i < value_n_voters(value); i++)
+                if (peer_is_among(value_peer(value, value_voter(value, i)), before->nodes))
+                        nodes |= UINT64_C(1) << i;
+        if (nodes != 0 || !record)
+                return nodes;
+        if (before->disabled)
+                return nodes_to_mask(value, record->trying);
+        return nodes_to_mask(value, record->nodes) & ~nodes_to_mask(value, record->by_public);
+}
+
+/* NULL: no node needs a turn. A disabled check only remembers who is to begin. */
+static char **first_turns(const Plan *plan, const Check *before, const Check *after) {
+        uint64_t former;
+
+        if (!after || !gives_first_turn(plan, after))
+                return NULL;
+        former = former_probers(plan->value, before, after);
+        if (former != 0 || after->disabled)
+                return nodes_from_mask(plan->value, former);
+        return g_strdupv((char *[]){ plan->change->origin, NULL });
+}
+
+/* before may be NULL. after: NULL if the check is removed */
 static void follow_reach(Plan *plan, const char *id, const Check *before, const Check *after) {
         const bool has_record = value_find(plan->value, RECORD_REACH, id);
-        const bool has_same_target =
-                        before && after && !before->disabled && check_keeps_reach(before, after);
+        const bool stays_watched = before && after && !before->disabled && !after->disabled;
+        const bool has_same_target = stays_watched && check_keeps_reach(before, after);
+        g_auto(GStrv) trying = NULL;
 
         if (has_same_target && (has_record || check_exposes_secret(plan->value, before)))
                 return;
-        if (after && gives_first_turn(plan, after))
+        trying = first_turns(plan, before, after);
+        if (trying)
                 delta_put_object(plan->delta, RECORD_REACH,
                                 reachers_copy(&(Reachers){ .check_id = after->id,
                                                 .revision = after->revision,
-                                                .trying = (char *[]){ plan->change->origin, NULL } }));
+                                                .trying = trying }));
         else if (has_record)
                 delta_delete(plan->delta, RECORD_REACH, id);
 }
@@ -56,7 +99,7 @@ static void follow_reach(Plan *plan, const char *id, const Check *before, const 
 /* A disabled check forgets its beats. But the job's timer may delay the first run after it is enabled. */
 static void follow_job(Plan *plan, const char *id, const Check *before, const Check *after) {
         const Beat *last = value_object(plan->value, RECORD_BEAT, id);
-        const usec_t start_delay = last ? last->start_delay : 0;
+        const usec_t start_delay = kept_start_delay(last, before, after);
         const Beat none = {
                 .check_id = (char *) id, .at = plan->change->asked_at, .start_delay = start_delay
         };
@@ -81,7 +124,7 @@ static void follow_check(Plan *plan, const char *id, const Check *after) {
                                         check_has_same_server(before, after)))
                 delta_delete(plan->delta, RECORD_CERTIFICATE, id);
 
-        follow_reach(plan, id, before, is_watched ? after : NULL);
+        follow_reach(plan, id, before, after);
 
         follow_job(plan, id, before, after);
 }
@@ -172,19 +215,39 @@ static void keep_overrun(const Plan *plan, const Check *check, const Beat *last,
                         &(Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime });
 }
 
-/* The nodes need some seconds to confirm a failure. A success in that time must not hide it. */
+static bool is_down_for_failure(const CheckStatus *status) {
+        g_autoptr(GPtrArray) reasons = stored_reasons_get(&check_status_type, status);
+
+        FOREACH (const Reason, reason, reasons)
+                if (reason->kind == REASON_JOB_FAILED)
+                        return true;
+        return false;
+}
+
+static char *replaced_failure(const Beat *last, const Beat *report) {
+        if (last->failed)
+                return beat_failure_text(last);
+        return beat_message(report->replaced_message, /* failed= */ true, BEAT_REASON_MAX_BYTES);
+}
+
+/* A success must not hide a failure. The nodes need some seconds to confirm one. And if the job's host was
+ * cut off, its failure comes when DOWN has only said that a beat is missing. */
 static void keep_failure(const Plan *plan, const Beat *last, const Beat *report, Beat *beat) {
         const CheckStatus *status = value_object(plan->value, RECORD_STATUS, beat->check_id);
 
         if (!last || beat->number == last->number || beat->failed ||
-                        (!last->failed && report->replaced_at == 0) ||
-                        (status && status->state == CHECK_DOWN))
+                        (!last->failed && report->replaced_at == 0))
                 return;
-        beat->replaced_at = plan->change->asked_at;
-        g_free(beat->replaced_message);
-        beat->replaced_message = last->failed ? beat_failure_text(last)
-                                              : beat_message(report->replaced_message,
-                                                                /* failed= */ true, BEAT_REASON_MAX_BYTES);
+        if (!status || status->state != CHECK_DOWN) {
+                beat->replaced_at = plan->change->asked_at;
+                g_free(beat->replaced_message);
+                beat->replaced_message = replaced_failure(last, report);
+        } else if (value_level(plan->value) >= LEVEL_2_1 && !beat_is_from_server(beat) &&
+                        !is_down_for_failure(status)) {
+                beat->untold_at = MAX(plan->change->asked_at, status->since);
+                g_free(beat->untold_failure);
+                beat->untold_failure = replaced_failure(last, report);
+        }
 }
 
 /* That is a new fact, so it waits for Incident.worse. Time in a window does not count. */

@@ -2,6 +2,7 @@
 #include "cluster/reach.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "base/host-scope.h"
 #include "base/limits.h"
@@ -126,12 +127,29 @@ static bool has_same_way(const Check *before, const Check *after) {
                object_field_equal(object_field(&check_type, "proxy"), before, after);
 }
 
+static bool has_same_program(const Check *before, const Check *after) {
+        const size_t n = strcspn(before->target, " \t");
+
+        return n == strcspn(after->target, " \t") && strncmp(before->target, after->target, n) == 0;
+}
+
+/* "127.0.0.1:8080" is the service "localhost:8080", and so is a command with a new limit. If its hosts had
+ * to pass again, one that is failing would drop out, and the edit would end the outage. */
+static bool has_same_local_service(const Check *before, const Check *after) {
+        if (before->type != after->type)
+                return false;
+        return after->type == CHECK_EXEC ? has_same_program(before, after)
+                                         : check_has_same_port(before, after);
+}
+
 bool check_keeps_reach(const Check *before, const Check *after) {
         const TargetPlace own = place_on_own_host(after);
 
         if (place_on_own_host(before) != own)
                 return false;
         if (own == PLACE_EVERY_HOST) /* a new limit for the disks concerns the same hosts */
+                return true;
+        if (own == PLACE_LOOPBACK && has_same_local_service(before, after))
                 return true;
         if (own == PLACE_EXEMPT && (is_exempt(before) || is_exempt(after)))
                 return false;

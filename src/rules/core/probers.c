@@ -74,9 +74,9 @@ static bool is_needed(Core *core) {
         return core->probers.is_needed;
 }
 
-/* The services of a host need as long to start as DOWN waits after any window. */
+/* A node votes again as soon as its window ends. While its services start, only DOWN waits. */
 static char **list_in_maintenance(const Core *core, Instant now) {
-        const uint64_t nodes = nodes_in_maintenance(core->value, now.realtime, core->timing.grace);
+        const uint64_t nodes = nodes_in_maintenance(core->value, now.realtime);
 
         return nodes != 0 && value_has_check_of_each_host(core->value) ? nodes_from_mask(core->value, nodes)
                                                                        : NULL;

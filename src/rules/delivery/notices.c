@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/incident.h"
+#include "model/item-note.h"
 #include "wording/message-zone.h"
 
 enum { HASH_CHARS = 16 };
@@ -182,43 +183,57 @@ bool notice_is_overtaken(const Value *value, const Notice *notice) {
         return true;
 }
 
-bool notice_begins_open_incident(const Value *value, const Notice *notice) {
-        FOREACH (const NoticeItem, item, notice->items) {
-                const Incident *incident = value_object(value, RECORD_INCIDENT, item->incident);
-                const IncidentAlert *sent =
-                                incident ? incident_find_alert(incident, notice->alert_id) : NULL;
+bool notice_item_brings_news(const Notice *notice, const NoticeItem *item, const IncidentAlert *sent) {
+        if (item->event == NOTICE_REMINDER)
+                return item_note_has(item, NOTED_FURTHER_FAILURE) && sent->down_at < notice->created;
+        return notice_event_begins(item->event) && sent->down_at == notice->created;
+}
 
-                if (!sent || incident->phase == INCIDENT_RECOVERED || incident->phase == INCIDENT_CLOSED)
-                        continue;
-                if (notice_event_begins(item->event) && incident->kind != INCIDENT_ALERT && sent->knows &&
-                                !sent->repeat && sent->down_at == notice->created)
+/* Returns the incident of the item, if the alert would otherwise lack its news. */
+static const Incident *incident_of_news(const Value *value, const Notice *notice, const NoticeItem *item) {
+        const Incident *incident = value_object(value, RECORD_INCIDENT, item->incident);
+        const IncidentAlert *sent = incident ? incident_find_alert(incident, notice->alert_id) : NULL;
+
+        if (!sent || incident->phase == INCIDENT_RECOVERED || incident->phase == INCIDENT_CLOSED)
+                return NULL;
+        return sent->knows && !sent->repeat && notice_item_brings_news(notice, item, sent) ? incident : NULL;
+}
+
+static bool has_news(const Value *value, const Notice *notice, bool of_alerts) {
+        FOREACH (const NoticeItem, item, notice->items) {
+                const Incident *incident = incident_of_news(value, notice, item);
+
+                if (incident && (of_alerts || incident->kind != INCIDENT_ALERT))
                         return true;
         }
         return false;
 }
 
-bool notice_item_is_present_down(const Value *value, const Notice *notice, const NoticeItem *item) {
-        const Incident *incident = item->event == NOTICE_DOWN
-                                           ? value_object(value, RECORD_INCIDENT, item->incident)
-                                           : NULL;
-        const IncidentAlert *sent = incident ? incident_find_alert(incident, notice->alert_id) : NULL;
-
-        return sent && incident->phase == INCIDENT_OPEN && sent->knows && !sent->repeat &&
-               sent->down_at == notice->created;
+bool notice_begins_open_incident(const Value *value, const Notice *notice) {
+        return has_news(value, notice, /* of_alerts= */ false);
 }
 
+bool notice_item_is_present_down(const Value *value, const Notice *notice, const NoticeItem *item) {
+        const Incident *incident = incident_of_news(value, notice, item);
+
+        return incident && incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN;
+}
+
+/* A deleted notification counts as delivered, so a failed ALERT FAILING must stay too: alerts/untold.h. */
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id) {
         size_t n, n_kept = added_id ? 1 : 0;
         size_t max = notices_are_too_large(value) ? 1 : NOTICES_FAILED_KEPT;
         size_t max_open = max > 1 ? NOTICE_ITEMS_MAX : max;
         Record *const *records = notices_of_alert(value, alert_id, &n);
 
-        while (n-- > 0)
-                if (g_strcmp0(records[n]->id, added_id) != 0 && !notice_is_owed(records[n]->object) &&
-                                ++n_kept > max &&
-                                (n_kept > max_open ||
-                                                !notice_begins_open_incident(value, records[n]->object)))
-                        delta_delete(delta, RECORD_NOTICE, records[n]->id);
+        while (n-- > 0) {
+                const Notice *notice = records[n]->object;
+
+                if (g_strcmp0(notice->id, added_id) == 0 || notice_is_owed(notice) || ++n_kept <= max)
+                        continue;
+                if (n_kept > max_open || !has_news(value, notice, /* of_alerts= */ true))
+                        delta_delete(delta, RECORD_NOTICE, notice->id);
+        }
 }
 
 void notices_settle(const Value *value, Delta *delta, Notice *notice) {

@@ -7,6 +7,7 @@
  * Records are sorted by ID, so an alert's notifications are adjacent and in order. */
 
 #include "cluster/value.h"
+#include "model/incident.h"
 
 /* borrowed from the value */
 Record *const *notices_of_alert(const Value *value, const char *alert_id, size_t *ret_n);
@@ -31,9 +32,11 @@ bool notice_is_only_about_alerts(const Notice *notice);
 bool notice_is_warning(const Notice *notice);
 /* Whether it is a warning, and each of its checks has since had a DOWN whose end the alert still awaits. */
 bool notice_is_overtaken(const Value *value, const Notice *notice);
-/* Whether it began an incident of a check that has not yet ended for its alert, and no repeat is due. */
+/* Whether the item begins the incident of `sent`, or names a further failure since (alerts/further.h). */
+bool notice_item_brings_news(const Notice *notice, const NoticeItem *item, const IncidentAlert *sent);
+/* Whether it has such news of a check's incident that is still open for its alert, and no repeat is due. */
 bool notice_begins_open_incident(const Value *value, const Notice *notice);
-/* Whether the item is the DOWN by which the alert knows an outage, and the check is still down. */
+/* Whether the item is such news of an outage, and the check is still down. */
 bool notice_item_is_present_down(const Value *value, const Notice *notice, const NoticeItem *item);
 /* Forgets failed attempts. A pending notification or a rejected DOWN is retried at once, and a final
  * failure no longer marks the alert as failing. Returns false if there was nothing to forget. */

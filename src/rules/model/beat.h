@@ -58,6 +58,9 @@ typedef struct Beat {
         /* How late the job may start on purpose, as with RandomizedDelaySec= of a systemd timer. */
         usec_t start_delay;
         bool states_start_delay; /* in a change; otherwise the record keeps its value */
+        /* A success has replaced a failure while the check was down for another reason. */
+        usec_t untold_at;
+        char *untold_failure;
 } Beat;
 DECLARE_OBJECT(Beat, beat);
 

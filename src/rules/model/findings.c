@@ -157,7 +157,8 @@ void findings_date(GPtrArray *list, usec_t at, const GPtrArray *known) {
 /* With these findings, quptime-beat says that it is blind to many others. */
 static bool is_failure_to_look(const char *text) {
         static const char *const texts[] = { "systemd does not answer", "units cannot be checked",
-                "file systems cannot be checked", "finders cannot be checked", NULL };
+                "file systems cannot be checked", "finders cannot be checked", "zfs does not answer",
+                "zfs cannot list the pools", NULL };
 
         return g_strv_contains(texts, text);
 }

@@ -62,6 +62,8 @@ typedef enum NoteFlag {
         NOTED_REDIRECT_TARGET, /* subject: redirect_certificate_text(), which also names a CA certificate */
         /* about another alert; it has no phrase */
         NOTED_ANONYMOUS, /* alerts/anonymous.h */
+        /* RECOVERED */
+        NOTED_JOB_FAILED, /* subject: Beat.untold_failure */
         _NOTE_FLAG_MAX
 } NoteFlag;
 

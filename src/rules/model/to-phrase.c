@@ -250,6 +250,8 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
                 return g_strdup("there is a further failure since the last message");
         case NOTED_REPORTS_AGAIN:
                 return g_strdup("the server is reporting again");
+        case NOTED_JOB_FAILED:
+                return g_strconcat("a run failed in between", *subject ? ": " : "", subject, NULL);
         case NOTED_CHECK_REMOVED:
         case NOTED_CHECK_DISABLED:
         case NOTED_ANONYMOUS:

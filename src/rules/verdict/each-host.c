@@ -7,6 +7,7 @@
 #include "base/list.h"
 #include "base/short-list.h"
 #include "model/reason.h"
+#include "model/to-phrase.h"
 #include "verdict/check-votes.h"
 
 constexpr size_t HOSTS_NAMED = 5;
@@ -74,6 +75,16 @@ static bool has_same_cause(const Observation *a, const Observation *b) {
         return a->result == b->result && votes_share_cause(a->detail, a->reason, b->detail, b->reason);
 }
 
+/* As the failure of a plug-in has. The names of the hosts must follow some word. */
+static bool has_only_a_quote(const Reason *reason) {
+        Reason bare = *reason;
+        g_autofree char *phrase = nullptr;
+
+        bare.quote = bare.hint = nullptr;
+        phrase = reason_to_phrase(&bare);
+        return !*phrase;
+}
+
 /* Words the cause of said[first] once, and takes the votes that share it out of `said`. */
 static Reason *take_cause(
                 const Verdict *verdict, const CheckVotes *votes, const Observation **said, size_t first) {
@@ -93,6 +104,10 @@ static Reason *take_cause(
         g_ptr_array_sort(names, compare_strings_at);
         short_list_append_prose(hosts, names, HOSTS_NAMED);
 
+        if (!circumstances && has_only_a_quote(reason)) {
+                g_free(reason->text);
+                reason->text = g_strdup("failed");
+        }
         reason->addition = g_strdup_printf("%s" EACH_HOST_ADDITION, circumstances ?: "", hosts->str);
         reason->abstains = vote->result == OBSERVATION_ABSTAINED;
         reason->votes = reason->abstains ? names->len : 0; /* the names count the failures */

@@ -6,7 +6,9 @@
 #include <string.h>
 
 #include "../core/cluster.h"
+#include "model/beat.h"
 #include "model/level.h"
+#include "wire/codec.h"
 
 typedef struct Attempt {
         char *recipient;
@@ -333,6 +335,48 @@ static void test_the_heartbeat_stops_until_the_down_arrives(void) {
         end();
 }
 
+static void report_findings(const char *findings) {
+        const Beat beat = { .check_id = (char *) "host",
+                .at = cluster_now().realtime,
+                .failed = true,
+                .lists_findings = true,
+                .message = (char *) findings };
+        g_autofree char *body = codec_encode_text(&beat_type, &beat);
+
+        assert_done(cluster_change(CHANGE_BEAT, "", nullptr, body));
+        cluster_play(2 * MINUTE);
+}
+
+static void test_a_further_failure_is_retried(void) {
+        begin(3);
+        assert_done(cluster_change(CHANGE_ADD, "check", nullptr,
+                        "{'id':'host','name':'host','type':'beat','every':'2h'}"));
+        report_findings("/var is over 90 % full");
+        answer_with("ann", ATTEMPT_REFUSED);
+        report_findings("postgresql.service: exit status 1; /var is over 90 % full");
+        cluster_play(10 * MINUTE);
+        g_assert_false(calls_heartbeat());
+        world.recipient = nullptr;
+        cluster_play(60 * MINUTE);
+        g_assert_cmpstr(inbox("ann@x"), ==, "DOWN host; STILL DOWN host");
+        g_assert_nonnull(strstr(last_message("ann@x")->body, "postgresql.service"));
+        g_assert_true(calls_heartbeat());
+        end();
+}
+
+static void test_later_failures_do_not_revive_the_heartbeat(void) {
+        begin(1);
+        add_mail("boss", ",'default':true");
+        answer_with("@x", ATTEMPT_REFUSED);
+        play("api", 12 * MINUTE);
+        for (unsigned i = 0; i < NOTICES_FAILED_KEPT; i++) {
+                play("api db", 2 * MINUTE);
+                play("api", 15 * MINUTE);
+                g_assert_false(calls_heartbeat());
+        }
+        end();
+}
+
 static void test_the_heartbeat_resumes_with_the_recovery(void) {
         begin(1);
         answer_with("ann", ATTEMPT_REFUSED);
@@ -435,6 +479,9 @@ int main(int argc, char **argv) {
                         test_a_receiver_that_redirects_may_have_it);
         g_test_add_func("/alerts/rejected/the-heartbeat-stops-until-the-down-arrives",
                         test_the_heartbeat_stops_until_the_down_arrives);
+        g_test_add_func("/alerts/rejected/a-further-failure-is-retried", test_a_further_failure_is_retried);
+        g_test_add_func("/alerts/rejected/later-failures-do-not-revive-the-heartbeat",
+                        test_later_failures_do_not_revive_the_heartbeat);
         g_test_add_func("/alerts/rejected/the-heartbeat-resumes-with-the-recovery",
                         test_the_heartbeat_resumes_with_the_recovery);
         g_test_add_func("/alerts/rejected/another-alert-keeps-the-heartbeat",

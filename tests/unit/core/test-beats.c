@@ -587,6 +587,19 @@ static void test_start_delay_outlasts_a_pause(void) {
         finish();
 }
 
+static void test_new_times_forget_the_start_delay(void) {
+        begin(EVERY);
+        report_with_delay(USEC_PER_HOUR);
+        assert_after(5, CHECK_UP);
+        submit(nodes, CHANGE_EDIT, "{\"description\":\"nightly\"}");
+        assert_after(200, CHECK_UP);
+        report(1, SUCCESS);
+        submit(nodes, CHANGE_EDIT, "{\"grace\":\"30s\"}");
+        assert_after(125, CHECK_UP);
+        assert_after(20, CHECK_DOWN);
+        finish();
+}
+
 static void test_only_a_beat_ends_an_outage(void) {
         static const char *const edits[] = { "{\"grace\":\"1h\"}", "{\"every\":\"1d\",\"grace\":\"0s\"}",
                 "{\"every\":\"0s\",\"schedule\":\"13:00 UTC\"}" };
@@ -660,6 +673,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/corrected", test_corrected);
         g_test_add_func("/core/beats/default-grace", test_default_grace);
         g_test_add_func("/core/beats/start-delay", test_start_delay);
+        g_test_add_func("/core/beats/new-times-forget-the-start-delay",
+                        test_new_times_forget_the_start_delay);
         g_test_add_func("/core/beats/start-delay-outlasts-a-pause", test_start_delay_outlasts_a_pause);
         g_test_add_func("/core/beats/only-a-beat-ends-an-outage", test_only_a_beat_ends_an_outage);
         g_test_add_func("/core/beats/longer-max-runtime", test_longer_max_runtime);

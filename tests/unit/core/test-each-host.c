@@ -318,6 +318,35 @@ static void test_all_hosts_in_maintenance(void) {
         cluster_end();
 }
 
+static void test_node_votes_from_the_end_of_its_window(void) {
+        begin_on_all(3, SERVICE);
+        start_window("'b'");
+        sights[1] = refused;
+        assert_mails(30 * MINUTE + 45 * SEC, "");
+        g_assert_cmpint(cluster_state("nas"), ==, CHECK_DOWN);
+        sights[1] = at_home;
+        assert_mails(10 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_edit_repairs_nothing(void) {
+        static const char *const rows[][2] = {
+                { SERVICE, "{'target':'127.0.0.1:8080'}" },
+                { "'type':'exec','target':'check_http -H localhost -w 5'",
+                                "{'target':'check_http -H localhost -w 10'}" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+                begin_on_all(3, rows[i][0]);
+                sights[1] = refused;
+                assert_mails(MINUTE, "DOWN nas");
+                edit(rows[i][1]);
+                assert_mails(10 * MINUTE, "");
+                g_assert_cmpint(cluster_state("nas"), ==, CHECK_DOWN);
+                cluster_end();
+        }
+}
+
 static void test_window_repairs_nothing(void) {
         begin_on_all(3, DISK);
         sights[1] = refused;
@@ -400,6 +429,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/each-host/host-that-cannot-probe-is-told", test_host_that_cannot_probe_is_told);
         g_test_add_func("/each-host/node-in-maintenance", test_node_in_maintenance);
         g_test_add_func("/each-host/all-hosts-in-maintenance", test_all_hosts_in_maintenance);
+        g_test_add_func("/each-host/node-votes-from-the-end-of-its-window",
+                        test_node_votes_from_the_end_of_its_window);
+        g_test_add_func("/each-host/edit-repairs-nothing", test_edit_repairs_nothing);
         g_test_add_func("/each-host/window-repairs-nothing", test_window_repairs_nothing);
         g_test_add_func("/each-host/one-unstable-host", test_one_unstable_host);
         g_test_add_func("/each-host/one-old-certificate", test_one_old_certificate);

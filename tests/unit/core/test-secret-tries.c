@@ -177,6 +177,38 @@ static void test_name_moves(void) {
         cluster_end();
 }
 
+static void test_split_dns(void) {
+        begin(3, 2);
+        sights[2] = on_the_internet;
+        lans[0] = lans[1] = 1;
+        add_on(2, "'type':'http','target':'http://nas.example.org/'" LOGIN);
+        assert_mails(MINUTE, "UP nas");
+        cluster_play(5 * MINUTE);
+        assert_voters("abc");
+        cluster_end();
+}
+
+static void test_former_voters_try_first(void) {
+        static const char *const edits[][2] = {
+                { "{'disabled':true}", "{'disabled':false}" },
+                { "{'nodes':['b']}", "{'nodes':[]}" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(edits); i++) {
+                begin_among_strangers(1);
+                add_on(1, NAS);
+                assert_mails(MINUTE, "UP nas");
+                cluster.taker = &cluster.hosts[2];
+                edit(edits[i][0]);
+                cluster_play(MINUTE);
+                edit(edits[i][1]);
+                cluster_play(10 * MINUTE);
+                assert_voters("b");
+                g_assert_cmpuint(n_probes[0] + n_probes[2], ==, 0);
+                cluster_end();
+        }
+}
+
 static void test_last_voter_is_removed(void) {
         begin_among_strangers(0);
         add_on(0, NAS);
@@ -202,6 +234,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/secret-tries/one-lan", test_one_lan);
         g_test_add_func("/secret-tries/stored-votes-stay", test_stored_votes_stay);
         g_test_add_func("/secret-tries/name-moves", test_name_moves);
+        g_test_add_func("/secret-tries/split-dns", test_split_dns);
+        g_test_add_func("/secret-tries/former-voters-try-first", test_former_voters_try_first);
         g_test_add_func("/secret-tries/last-voter-is-removed", test_last_voter_is_removed);
         return g_test_run();
 }

@@ -458,7 +458,7 @@ static void test_remove(void) {
 
         action_find(TAB_ALERTS, 'd')
                         ->run(&world.action_context, TAB_ALERTS, row(client_alerts(world.client), 0));
-        g_assert_true(sees(&world, "pending notifications are discarded"));
+        WAIT_FOR(&world, sees(&world, "pending notifications are discarded"));
         type(&world, "y");
         assert_said(&world, true, "Removed alert oncall. Detached from: db, web.");
         g_assert_cmpstr(world.called, ==, "RemoveAlert a-1");

@@ -126,6 +126,7 @@ typedef struct Proposal {
         char *text;
         Draft draft;
         GPtrArray *differences;
+        bool strands_incidents;
 } Proposal;
 
 static void proposal_done(Proposal *proposal) {
@@ -185,6 +186,7 @@ static ExitStatus proposal_plan(Proposal *proposal, Context *context) {
         status = draft_check(context, &proposal->draft, &proposal->differences, &warnings, &error);
         if (status != STATUS_DONE)
                 return draft_fail(status, &proposal->draft, &error);
+        proposal->strands_incidents = warnings_find_stranded(warnings);
         if (is_first)
                 warnings_show(warnings, proposal->draft.label);
         return STATUS_DONE;
@@ -290,9 +292,13 @@ static ExitStatus refuse_unasked(const GPtrArray *differences, const Draft *draf
         return STATUS_DONE;
 }
 
-static ExitStatus confirm(const Context *context, const GPtrArray *differences, const Draft *draft) {
+static ExitStatus confirm(const Context *context, const Proposal *proposal) {
+        const GPtrArray *differences = proposal->differences;
+        const Draft *draft = &proposal->draft;
         g_autofree char *removed = differences_removed(differences), *question = NULL;
 
+        if (!removed && proposal->strands_incidents && ask_is_welcome(context))
+                return ask_yes("Apply anyway?") ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
         if (!removed || (!ask_possible() && refuse_unasked(differences, draft, removed) == STATUS_DONE))
                 return STATUS_DONE;
         if (wants_text(context))
@@ -326,7 +332,7 @@ static ExitStatus apply(Context *context, Proposal *proposal, bool yes) {
 
         for (unsigned n_plans = 1; proposal->differences->len > 0; n_plans++) {
                 _cleanup_(client_error_done) ClientError error = { 0 };
-                ExitStatus status = yes ? STATUS_DONE : confirm(context, proposal->differences, draft);
+                ExitStatus status = yes ? STATUS_DONE : confirm(context, proposal);
                 uint64_t version = 0;
 
                 if (status != STATUS_DONE)

@@ -159,15 +159,17 @@ static Next refused(Edit *edit, const Draft *draft, const ClientError *error) {
 }
 
 /* Returns true to apply the changes. */
-static bool confirm(Edit *edit, const GPtrArray *differences, Next *ret) {
+static bool confirm(Edit *edit, const GPtrArray *differences, const GPtrArray *warnings, Next *ret) {
         g_autofree char *removed = differences_removed(differences), *question = NULL;
+        const bool strands_incidents = warnings_find_stranded(warnings) && ask_possible();
         char letter = '\0';
 
-        if (!removed || edit->yes)
+        if (edit->yes || (!removed && !strands_incidents))
                 return true;
         if (!edit->context->quiet)
                 differences_propose(edit->context, differences);
-        question = g_strdup_printf("Remove %s? [y/N]", removed);
+        question = removed ? g_strdup_printf("Remove %s? [y/N]", removed)
+                           : g_strdup("Apply anyway? [y/N]");
         if (editor_ask(edit->editor, question, &letter) < 0) {
                 edit->status = fail(STATUS_FAILED, ABORTED_TEXT);
                 *ret = NEXT_KEEP;
@@ -203,7 +205,7 @@ static Next apply(Edit *edit) {
                 return NEXT_DONE;
         }
         warnings_show(warnings, draft.label);
-        if (!confirm(edit, differences, &next))
+        if (!confirm(edit, differences, warnings, &next))
                 return next;
 
         draft_allow_peers(&draft, differences);
