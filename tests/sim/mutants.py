@@ -1191,6 +1191,20 @@ MUTANTS = {
         "cluster/plan-check.c", "if (!after || !gives_first_turn(plan, after))", "if (true)"),
     "one failure ends the taker's turn": (
         "verdict/earned.c", "return probe->round != 0 ||", "return true ||"),
+    "an edit forgets the host that fails": (
+        "cluster/reach.c", "own == PLACE_LOOPBACK && has_same_local_service(before, after)", "false"),
+    "a window on the failed host holds nothing": (
+        "cluster/hosts.c", "reach && reach->failed ?", "false ?"),
+    "a public vote keeps the turn for good": (
+        "verdict/earned.c", "if (earns && !needs_others)", "if (earns)"),
+    "the node that enables a check tries first": (
+        "cluster/plan-check.c", "former = former_probers(plan->value, before, after);", "former = 0;"),
+    "a timer's delay outlasts new times": (
+        "cluster/plan-check.c", "&& before->grace == after->grace", ""),
+    "a rejected further failure is lost": (
+        "delivery/notices.c", "item_note_has(item, NOTED_FURTHER_FAILURE) &&", "false &&"),
+    "a rejected ALERT FAILING is forgotten": (
+        "delivery/notices.c", "/* of_alerts= */ true", "false"),
     "no node gets the next turn": (
         "verdict/next-reach.c", "return turns | bit_of(slot);", "return trying;"),
     "a turn waits for the next interval": (

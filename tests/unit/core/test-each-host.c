@@ -4,6 +4,7 @@
  * ones. */
 
 #include "cluster/each-host.h"
+#include "cluster/hosts.h"
 #include "sights.h"
 
 #define SERVICE "'type':'tcp','target':'localhost:8080'"
@@ -312,6 +313,9 @@ static void test_all_hosts_in_maintenance(void) {
         add_check("nas", SERVICE);
         assert_mails(MINUTE, "UP nas");
         start_window("'a','b'");
+        g_assert_true(period_reaches(cluster_value(),
+                        value_slice(cluster_value(), RECORD_PERIOD, &(size_t){})[0]->object,
+                        find_check("nas")));
         sights[0] = sights[1] = refused;
         assert_mails(30 * MINUTE, "");
         assert_mails(5 * MINUTE, "DOWN nas");
