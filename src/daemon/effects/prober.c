@@ -148,7 +148,9 @@ const char *prober_abstention(const Prober *prober, const char *check_id) {
 }
 
 const FamilyMemory *prober_families(const Prober *prober) {
-        return &prober->families;
+        static const FamilyMemory nothing_known;
+
+        return prober ? &prober->families : &nothing_known;
 }
 
 bool prober_is_overloaded(const Prober *prober) {
