@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cluster/secret-tries.h"
 #include "diagnosis/private-checks.h"
+#include "model/level.h"
 #include "node/poll.h"
 #include "wire/codec.h"
 
@@ -129,7 +130,9 @@ static Voters choose_voters(const Value *value, const Value *planned, const Chec
 static void ask_voters(Inquiry *inquiry, const Check *check) {
         LocalNode *local = inquiry->trials->local;
         const Voters voters = choose_voters(local->value, inquiry->planned, check);
-        g_auto(GStrv) trusted = secret_fence_of(inquiry->planned, check, /* node_id= */ "");
+        const bool may_fence = value_level(inquiry->planned) >= LEVEL_2_1;
+        g_auto(GStrv) trusted =
+                        may_fence ? secret_fence_of(inquiry->planned, check, /* node_id= */ "") : NULL;
         const TryParams params = { .check = (Check *) check,
                 .is_lone_voter = voters.n == 1,
                 .has_fence = trusted != NULL,

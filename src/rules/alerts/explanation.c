@@ -16,6 +16,7 @@
 #include "cluster/voters.h"
 #include "delivery/notices.h"
 #include "model/document.h"
+#include "model/level.h"
 #include "model/stored-reasons.h"
 #include "model/to-phrase.h"
 #include "verdict/ballot.h"
@@ -121,7 +122,8 @@ static void fill_rule(Explanation *e, const ExplanationSources *from) {
         e->missing_nodes = missing_nodes(from->value, from->check);
         e->each_host = check_is_of_each_host(from->value, from->check);
         e->majority = e->each_host ? n_voters : majority_of(n_voters);
-        e->withholds_secret = check_fences_nodes(from->value, from->check, from->judgement->earned);
+        e->withholds_secret = value_level(from->value) >= LEVEL_2_1 &&
+                              check_fences_nodes(from->value, from->check, from->judgement->earned);
         e->steady_probes = STEADY_PROBES;
         e->only_from = only_from ? g_strjoinv(",", only_from) : NULL;
         e->voters_note = voters_note(from->value, from->check, from->judgement->earned);
