@@ -2,6 +2,7 @@
 #include "net/address-order.h"
 
 #include <assert.h>
+#include <glib.h>
 #include <ifaddrs.h>
 #include <string.h>
 #include <sys/socket.h>

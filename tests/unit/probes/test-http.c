@@ -486,7 +486,8 @@ static void test_missing_body(void) {
         expect_bytes(&f, &check, "open", begun, OBSERVATION_FAILED, a_part);
         check.body_match = NULL;
         check.invert = true;
-        expect_bytes(&f, &check, "open", empty, OBSERVATION_OK, "");
+        expect_bytes(&f, &check, "open", empty, OBSERVATION_FAILED,
+                        "status as expected, but the check expects a failure"); /* the page is open */
         check.invert = false;
 
         check.timeout = check.interval = USEC_PER_HOUR; /* these probes must not wait for it */
