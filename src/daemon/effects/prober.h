@@ -38,7 +38,7 @@ void prober_committed(Prober *prober, const Value *before, const Delta *delta);
 char **prober_readings(const Prober *prober, const char *check_id);
 /* Why this node abstains from the check, or NULL. */
 const char *prober_abstention(const Prober *prober, const char *check_id);
-/* Within the last minute, probes began late or not at all because there were too many. */
 const FamilyMemory *prober_families(const Prober *prober);
+/* Within the last minute, probes began late or not at all because there were too many. */
 bool prober_is_overloaded(const Prober *prober);
 uint64_t prober_n_late(const Prober *prober); /* see probe_context_n_late() */

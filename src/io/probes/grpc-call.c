@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "probes/grpc-call.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <nghttp2/nghttp2.h>
 #include <string.h>
@@ -174,6 +175,9 @@ static int open_session(GrpcCall *call) {
 int grpc_call_new(const GrpcRequest *request, GrpcCall **ret) {
         _cleanup_(grpc_call_freep) GrpcCall *call = g_new0(GrpcCall, 1);
         int r;
+
+        assert(request->authority);
+        assert(request->headers);
 
         call->message = grpc_health_request(request->service);
         r = open_session(call);

@@ -35,7 +35,7 @@ SecretFence *secret_fence_free(SecretFence *fence) {
         return nullptr;
 }
 
-/* A search domain may give "nas" a public address, which is no more the NAS than a private one. */
+/* A search domain may give "nas" a public address. That may be a stranger too. */
 static bool may_be_stranger(const SecretFence *fence, const Address *address) {
         g_autofree char *interface = nullptr;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/tag-groups.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,9 +39,10 @@ static void tag_set_free(void *set) {
 
 static char *const *tags_of(const Due *event) {
         static char *const none[] = { (char *) NO_TAG, nullptr };
-        char *const *tags = event->check->tags;
 
-        return tags && *tags ? tags : none;
+        assert(event->check);
+
+        return event->check->tags && *event->check->tags ? event->check->tags : none;
 }
 
 static char *key_of(char *const *tags) {

@@ -81,7 +81,7 @@ static uint64_t next_turn(
                 const Verdict *verdict, const CheckVotes *votes, uint64_t trying, usec_t now_usec) {
         const usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         const uint64_t turns = nodes_whose_turn_it_is(verdict->value, votes->check);
-        /* A vote from a public address ends a turn only for want of a verdict. */
+        /* A vote from a public address ends a turn only while the check is not up. */
         const uint64_t tried =
                         votes->tried & ~(check_votes_state(votes) == CHECK_UP ? votes->earned.nodes : 0);
         g_autoptr(GPtrArray) peers = value_in_order(verdict->value, RECORD_PEER);
