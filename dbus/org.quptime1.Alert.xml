@@ -96,6 +96,12 @@
     <!-- Separate: Whether each check gets an incident of its own in an on-call service, even if many fail together. -->
     <property name="Separate" type="b" access="read"/>
 
+    <!-- Customer: Whether the alert gets only the outages and reports of its checks, and takes no part in the escalation. -->
+    <property name="Customer" type="b" access="read"/>
+
+    <!-- Turn: The week in which its Hours apply, such as "1/2" for the first of each two weeks, or empty. -->
+    <property name="Turn" type="s" access="read"/>
+
     <!-- Revision: The configuration version that last changed this alert. -->
     <property name="Revision" type="t" access="read"/>
 
@@ -127,5 +133,9 @@
 
     <!-- RetryAt: The time of the next attempt to send a notification that has failed, or empty. -->
     <property name="RetryAt" type="s" access="read"/>
+
+    <!-- Periods: The next three periods of Hours within its Turn, beginning with the current one. Each has the times
+      "from" and "until", and "active" if it has begun. Empty if the alert is disabled, or has no further period. -->
+    <property name="Periods" type="aa{sv}" access="read"/>
   </interface>
 </node>

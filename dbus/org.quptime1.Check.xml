@@ -113,6 +113,8 @@
 
     <!-- LoginToken: The JSON path of the token in the answer of LoginUrl. Empty means its cookies are sent. -->
     <property name="LoginToken" type="s" access="read"/>
+    <!-- TokenHeader: The header for the token of LoginToken or OauthUrl, as "NAME" or "NAME: WORD". Empty means that it is sent as a bearer token. -->
+    <property name="TokenHeader" type="s" access="read"/>
 
     <!-- GrpcService: The service whose health a grpc check asks for. Empty means the whole server. -->
     <property name="GrpcService" type="s" access="read"/>
@@ -180,8 +182,8 @@
     <!-- HttpServerName: The same for an HTTP check. -->
     <property name="HttpServerName" type="s" access="read"/>
 
-    <!-- Proxy: The proxy of an HTTP or gRPC check, with "***" for its login, or "none". If empty, an HTTP check
-         uses that of the cluster. -->
+    <!-- Proxy: The proxy of an HTTP, TCP, TLS or gRPC check, with "***" for its login, or "none". If empty, an
+         HTTP check uses that of the cluster. -->
     <property name="Proxy" type="s" access="read"/>
 
     <!-- Tls: Whether a grpc, redis, mqtt or mongodb check connects with TLS. -->
@@ -202,6 +204,9 @@
 
     <!-- Owner: The pipeline that manages the check, or empty. Its tokens may change and remove the check. -->
     <property name="Owner" type="s" access="read"/>
+
+    <!-- Via: The ID or name of the check of the line through which the nodes reach the target, or empty. -->
+    <property name="Via" type="s" access="read"/>
 
     <!-- Revision: The configuration version that last changed this check. -->
     <property name="Revision" type="t" access="read"/>

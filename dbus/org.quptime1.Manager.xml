@@ -349,7 +349,7 @@
 
       If an alert of the check has a delay or hours, or if a server's further failure waits,
       ladder (aa{sv}) has a row for each alert, shortest delay first:
-      - alert, hours, hours_for (s): the name and the hours of the alert
+      - alert, hours, hours_for, turn (s): the name, the hours and the turn of the alert
       - after (s): the longer delay of the check and the alert
       - sent_at (s): the time of its DOWN in the present incident, or empty
       - undelivered (s): "pending" or "failed" if that DOWN has reached no recipient
@@ -368,7 +368,7 @@
       - reason (s): "down unconfirmed" for DOWN; "up unconfirmed" or "down again" for RECOVERED;
         "end unconfirmed" or "renewing" for EXPIRING; "spaced" for UNSTABLE
         and STABLE; "awaits votes" or
-        "nodes down" for CANNOT PROBE; "other checks" for DOWN, RECOVERED and PROBED AGAIN;
+        "nodes down" or "path down" for CANNOT PROBE; "other checks" for DOWN, RECOVERED and PROBED AGAIN;
         empty if this node does not know the reason
 
       The source of the explanation:
@@ -408,6 +408,8 @@
       - age (s): the time since the probe ended
       - total, resolve, connect, tls, first_byte (s): the duration of the probe and its phases
       - certificate_expires (s): the end of the certificate that this node was served
+      - failed_step (s): if the check logs in first and the probe has not passed, "login" or "request"; otherwise "none"
+      - next_login_in (s): with a failed step, the time until the node may log in again. It does so in its first probe after that
       - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result, total, detail and at (s).
         detail is the reason of a failure, if the node still knows it. at is the time of the probe. It can be too early by a
         second and a sixteenth of the pause before the probe. The list is empty if
@@ -592,8 +594,9 @@
 
     <!--
       WaitForChecks: Makes the nodes probe some checks, and answers when all of them are up, or at the timeout. A check
-      passes if a majority of its nodes has good probes that began after the call, and its state is up. Set the timeout
-      of your D-Bus call above that of the wait. The wait ends if the caller disconnects. request has:
+      passes if a majority of its nodes has a run of good probes that began after the call, and its state is up.
+      quptime-api(7) has the rule. Set the timeout of your D-Bus call above that of the wait. The wait ends if the caller
+      disconnects. request has:
 
       - checks (as): IDs or names
       - tags (as): also the checks with one of these tags, except beat checks and disabled checks
@@ -606,8 +609,9 @@
       - state (s): "up", "down" or "unknown"; a check can still be "up" while its new probes fail
       - detail (s): why it has not passed
 
-      Fails at once with NotFound if a name or a tag matches nothing, and with NoQuorum. Fails with Refused for the name
-      of a disabled check or of one without a probe, and if 32 calls are already waiting on the node.
+      Fails with NotFound if a name or a tag matches nothing. Fails with Refused for the name of a disabled check or of
+      one without a probe, and if 32 calls are already waiting on the node. Fails with NoQuorum if the nodes cannot agree
+      or cannot probe for 15 seconds.
 
       Requires the polkit action org.quptime1.test.
     -->
@@ -784,7 +788,7 @@
 
     <!--
       ListWindows: Lists the maintenance windows, and then the announced reboots of nodes. Each row has:
-      - id (s) and the fields of AddWindow
+      - id (s), revision (t) and the fields of AddWindow
       - from, until (s): the current or next occurrence, or empty
       - active (b): whether that occurrence is in progress
     -->
@@ -812,9 +816,10 @@
     <!--
       EditWindow: Sets the given fields of a window, which are those of AddWindow(). An empty value clears a field.
       If a one-off window is changed or moved, its announcement keeps its ID on status pages.
+      With revision (t), it fails if the window was changed since.
 
       Requires the polkit action org.quptime1.on-call. With announce, it also requires org.quptime1.announce. So does
-      any field but name, duration and reason, if the window has an announcement.
+      any field but name, duration, reason and revision, if the window has an announcement.
     -->
     <method name="EditWindow">
       <arg type="s" name="id_or_name" direction="in"/>
@@ -1070,6 +1075,7 @@
       - id, name (s)
       - services (as): the names of the shown checks that it affects, which include its own if a page shows it
       - impact (s): major if one of these is down outside maintenance, minor if one is degraded, or else none
+      - pages (as): the names of the pages that show the check itself, and so publish its notes
     -->
     <method name="ListPublicChecks">
       <arg type="aa{sv}" name="public_checks" direction="out"/>
@@ -1159,6 +1165,7 @@
       - unstable (b): ListIncidents() also returns the periods in which checks were unstable, and the days and hours
         of GetReport() have their unstable seconds
       - separate (b): ListIncidents() gives each outage of an incident its own row
+      - means (b): also return mean_response. Each part then waits up to 3 seconds for the other nodes.
 
       Each row has:
       - name, id (s): the check; checks that did not exist in the range are omitted, unless the filter names them
@@ -1177,6 +1184,8 @@
         there are unstable seconds, these follow as a seventh number.
       - day_figures, hour_figures (aa{sv}): the same with structured. Each has the date or time as start (s), and the
         seconds as up_sec, down_sec, maintenance_sec, blind_sec, disabled_sec, absent_sec and unstable_sec (t).
+      - mean_response (t): with means, the microseconds of an average successful probe of all nodes that answer;
+        0 if there is no figure
 
       The answer comes in parts. Pass an empty cursor first, and then each next_cursor with the same filter, until
       next_cursor is empty. All parts describe the same moment. A part has at most "limit" rows (0: 1000) and 20,000
@@ -1421,6 +1430,8 @@
       - field, from, to (s): the changed field and its values, with secrets shown as ***
       - dropped_notifications (t): how many pending notifications of this alert are dropped
       - hash (t): for the option expected of ApplyDocument()
+      - unused_tokens, unused_pages (as): of a removed check, the API tokens and pages that remain, but then select
+        no check. Each name is in one row.
 
       The warnings are those of ListWarnings(). Unencrypted mail and the option adopt also cause warnings.
       Each has line (t), column (t), field (s), text (s), and fact (s): the text without commands and options of quctl.
@@ -1636,7 +1647,7 @@
       - default_alerts (s): "on" or "off", for its checks. If empty, a check takes the default alerts unless it shares
         a tag with an enabled alert, and with all it always takes them. With "configure" and tags, the field is
         required if no enabled alert has one of these tags.
-      - duration (s): after which it ends, such as "90d"; by default it never ends
+      - duration (s): after which it ends, such as "90d", but not 0; by default it never ends
 
       Requires the polkit action org.quptime1.manage-trust.
     -->
@@ -1684,7 +1695,7 @@
 
     <!--
       CallWithToken: Calls a method with the rights and the scope of a token, instead of those of the user. This is how
-      quptime-http serves the HTTP API. The node must have a quorum, also for a read.
+      quptime-http serves the HTTP API. The node first proves that it has all confirmed changes, also for a read.
 
       The method is PutCheck, RemoveCheck, PutWindow, RemoveWindow, Acknowledge, Unacknowledge or WaitForChecks. The
       token needs the right that ends the name of its polkit action. The methods ReadStatus, ReadChecks and ReadWindows
@@ -1696,7 +1707,7 @@
 
       A refusal is a reply too, and no D-Bus error. The reply has:
       - outcome (s): "done", "created" or "removed"; otherwise "bad-token", "forbidden", "not-found", "conflict",
-        "too-large", "invalid", "too-many", "no-quorum", "unknown-outcome" or "not-up"
+        "too-large", "invalid", "too-many", "no-quorum", "unavailable", "unknown-outcome" or "not-up"
       - body (s): the result as JSON, or empty
       - detail (s), field (s): why the call was refused, and the member of the text that this is about
       - retry_after (t): the seconds after which a repeat may succeed, or 0

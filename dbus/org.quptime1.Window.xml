@@ -41,6 +41,9 @@
     <!-- Owner: The pipeline that manages the window, or empty. Its tokens may change and remove the window. -->
     <property name="Owner" type="s" access="read"/>
 
+    <!-- Revision: The configuration version that last changed this window. -->
+    <property name="Revision" type="t" access="read"/>
+
     <!-- Active: Whether an occurrence is in progress. -->
     <property name="Active" type="b" access="read"/>
 

@@ -13,6 +13,7 @@ python = find_program('/usr/bin/python3')
 sanitized = get_option('b_sanitize') != 'none'
 build_suites = {
         'alerts-property': ['plain'], # only computes, sanitized for over two minutes
+        'core-lossy-lines': ['plain', 'slow'], # only computes
         'core-verdicts': ['plain'], # only computes; ten times as long if sanitized
         'ctl-verbs': ['plain'], # compares texts, and starts quctl 1,700 times
         'http-server': ['both'], # its bound of memory holds only without sanitizers

@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "api/wait.h"
+#include "model/wait.h"
 #include "cluster/edited-fields.h"
 #include "cluster/public-checks.h"
 #include "history/cards.h"
@@ -33,6 +33,8 @@ static const Field document_change_fields[] = {
         FIELD(DocumentChange, to, FIELD_STRING),
         FIELD(DocumentChange, dropped_notifications, FIELD_UINT),
         FIELD(DocumentChange, hash, FIELD_UINT),
+        FIELD(DocumentChange, unused_tokens, FIELD_STRV),
+        FIELD(DocumentChange, unused_pages, FIELD_STRV),
 };
 const ObjectType document_change_type = OBJECT_TYPE(DocumentChange, "difference", document_change_fields);
 

@@ -34,7 +34,8 @@ typedef struct DocumentChange {
         char *from;
         char *to;
         uint64_t dropped_notifications;
-        uint64_t hash; /* difference_hash() */
+        uint64_t hash;                        /* difference_hash() */
+        char **unused_tokens, **unused_pages; /* they remain, but select no check after this removal */
 } DocumentChange;
 DECLARE_OBJECT(DocumentChange, document_change);
 

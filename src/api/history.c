@@ -20,6 +20,7 @@ static const Field filter_fields[] = {
         FIELD(HistoryFilter, structured, FIELD_BOOL),
         FIELD(HistoryFilter, unstable, FIELD_BOOL),
         FIELD(HistoryFilter, separate, FIELD_BOOL),
+        FIELD(HistoryFilter, means, FIELD_BOOL),
 };
 const ObjectType history_filter_type = OBJECT_TYPE(HistoryFilter, "filter", filter_fields);
 
@@ -68,6 +69,7 @@ static const Field report_fields[] = {
                         .max = HISTORY_PART_SLOTS_MAX),
         FIELD(ReportRow, hour_figures, FIELD_LIST, .object = &slot_figures_type,
                         .max = HISTORY_PART_SLOTS_MAX),
+        FIELD(ReportRow, mean_response, FIELD_USEC),
 };
 const ObjectType report_row_type = OBJECT_TYPE(ReportRow, "row", report_fields);
 

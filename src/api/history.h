@@ -28,6 +28,7 @@ typedef struct HistoryFilter {
          * client that counts rows or numbers does not expect these. */
         bool unstable;
         bool separate; /* each outage of an incident gets a row of its own */
+        bool means;    /* fill ReportRow.mean_response, for which the other nodes are asked */
 } HistoryFilter;
 DECLARE_OBJECT(HistoryFilter, history_filter);
 
@@ -67,6 +68,7 @@ typedef struct ReportRow {
         char **hours;
         GPtrArray *day_figures; /* of SlotFigures */
         GPtrArray *hour_figures;
+        usec_t mean_response; /* of the successful probes of all nodes; 0: no figure */
 
         bool is_beat, no_default_alerts; /* for reports/: neither sent nor copied */
 } ReportRow;

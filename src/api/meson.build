@@ -14,5 +14,4 @@ room_sources = files(
         'rows.c',
         'suggestion.c',
         'trial.c',
-        'wait.c',
 )

@@ -71,8 +71,8 @@ void trial_conclude(Trial *trial) {
                 trial->text = g_strdup_printf("The probe succeeded%s.", nodes);
         } else if (n_failed >= majority && n_failed < total && trial->down_needs_all) {
                 trial->state = CHECK_UNKNOWN;
-                trial->text = g_strdup_printf("There is no verdict. The probe failed%s: %s. " UNREACHED_NOTE,
-                                nodes, best_failure(trial));
+                trial->text = g_strdup_printf("There is no verdict. The probe failed%s: %s. %s", nodes,
+                                best_failure(trial), explained_votes_unreached_note(trial->votes));
         } else if (n_failed >= majority || one_host_fails) {
                 trial->state = CHECK_DOWN;
                 trial->text = g_strdup_printf("The probe failed%s: %s.", nodes, best_failure(trial));

@@ -14,14 +14,19 @@
 
 beat_retry_seconds=300
 
-# Only a pin shows that two URL files belong to one cluster. A sandbox may leave only one of the places writable.
+# Only a pin shows that two URL files belong to one cluster. The first place outlasts a reboot, but a sandbox
+# may leave only one of the others writable.
 find_queue() {
         beat_url=${beat_urls%%"$beat_newline"*}
         make_digest "${beat_pins:-$beat_url_file} ${beat_url#*://*/}"
         find_uid
-        queue=$beat_digest queue_dirs=/tmp/quptime-beat-$beat_uid
-        [ "$beat_uid" != 0 ] || queue_dirs=/run/quptime-beat/results
-        queue_dirs="$queue_dirs /dev/shm/quptime-beat-$beat_uid /var/tmp/quptime-beat-$beat_uid"
+        queue=$beat_digest
+        if [ "$beat_uid" = 0 ]; then
+                queue_dirs='/var/lib/quptime-beat/results /run/quptime-beat/results /dev/shm/quptime-beat-0'
+                queue_dirs="$queue_dirs /var/tmp/quptime-beat-0"
+        else
+                queue_dirs="/var/tmp/quptime-beat-$beat_uid /tmp/quptime-beat-$beat_uid /dev/shm/quptime-beat-$beat_uid"
+        fi
 }
 
 parse_result() { # FILE

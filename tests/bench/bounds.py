@@ -118,6 +118,12 @@ BOUNDS: dict[str, dict[str, float]] = {
         "median failover against `election_timeout`": 1.25,
         "slowest failover against `election_timeout`": 3,
     },
+    "customers": {
+        "a page against four": 2,
+        "a DOWN against four": 2,
+        "`status` against four": 2,
+        "`status` on a terminal against four": 2,
+    },
     "databases": {
         "`postgres` in the program against `psql`": 1,
         "`mysql` in the program against `mariadb`": 1,

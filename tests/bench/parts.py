@@ -39,6 +39,8 @@ PARTS = {
     "commands": Part("commands on one check among 10,000", "commands.py", "--checks 200 --rounds 3 --failovers 1"),
     "commit": Part("changes, and 30 kills of the master with each of three timeouts", "commit.py",
                    "--changes 10 --runs 1"),
+    "customers": Part("256 status pages and 200 customers' alerts", "customers.py", "--checks 300 --rounds 1",
+                      one_core=True),
     "databases": Part("one probe of each database and broker", "database_probes.py", "--checks 8 --rounds 1"),
     "detection": Part("the time until three nodes agree on an outage", "detection.py", "--checks 3 --cycles 1"),
     "failover": Part("a change on the node that loses the election, with 2,500 checks", "failover.py",

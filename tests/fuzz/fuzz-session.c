@@ -24,13 +24,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                                                .size = MIN(input.n, RELAY_ANSWER_MAX_BYTES),
                                                .cookies = cookie },
                         /* now_realtime_usec= */ 0);
-        if (!answer.token) {
+        if (!answer.token || !*answer.token) {
                 problem = reason_to_phrase(answer.problem);
                 PROMISE(g_str_has_prefix(problem, SESSION_PROBLEM) && !answer.problem->quote);
         } else if (*path) {
                 PROMISE(head.status / 100 == 2 && *answer.token && !strchr(answer.token, ' '));
+                PROMISE(answer.lifetime >= USEC_PER_SEC && answer.lifetime <= TOKEN_LIFETIME_DEFAULT_USEC);
                 promise_clean(answer.token, OAUTH_TOKEN_MAX_BYTES);
         } else
-                PROMISE(head.status < 400 && answer.needs_proof && answer.shape != 0);
+                PROMISE(head.status < 400 && answer.has_cookies && answer.is_refused == !!answer.problem);
         return 0;
 }

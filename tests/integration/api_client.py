@@ -22,6 +22,7 @@ from harness import in_namespace, wait_for
 from test_http import HTTP
 
 PORT, PUBLIC_PORT = 9905, 9902
+CHALLENGE = 'Bearer realm="quptime"'
 
 
 @dataclasses.dataclass
@@ -57,7 +58,7 @@ class Description:
             schema = content[response.headers["Content-Type"]]["schema"]
             jsonschema.Draft4Validator(self.document | schema).validate(response.json)
         assert response.status not in (429, 503) or int(response.headers["Retry-After"]) > 0, response
-        assert response.status != 401 or response.headers["WWW-Authenticate"] == "Bearer", response
+        assert response.status != 401 or response.headers["WWW-Authenticate"].startswith(CHALLENGE), response
 
 
 class Site:

@@ -110,8 +110,18 @@ def terraform_has_an_empty_second_plan(site: Site, installation: pathlib.Path) -
     assert apply(changed) == "2m0s"
     site.quctl("check", "edit", "pr-42", "--interval=5m")
     assert apply(changed) == "2m0s"
+    site.quctl("check", "remove", "pr-42")
+    terraform("state", "rm", "restapi_object.preview")
+    assert apply(changed) == "2m0s"
     terraform("destroy", "-auto-approve")
     assert "pr-42" not in site.checks()
+
+    # These exceed the limit of changes.
+    many = example.replace('"pr-42"', '"pr-${count.index}"').replace('"preview" {', '"preview" {\n  count = 100')
+    assert apply(many) == "1m0s" and len(site.checks("pr-")) == 100
+    assert apply(many.replace('"1m"', '"2m"')) == "2m0s"
+    terraform("destroy", "-auto-approve")
+    assert not site.checks("pr-")
 
 
 # ---- repeats and failures ----
@@ -435,32 +445,35 @@ def condition_14_a_flood_harms_no_other_client(site: Site) -> None:
     flooding, second = site.pipeline("flood"), site.pipeline("second")
     second.expect(201, "PUT", "checks/second-job", job("second", token="0123456789abcdefghijklmn"))
     site.quctl("page", "add", "calm", "--checks=second-job")
-    has_ended, seen = threading.Event(), set()
+    has_ended, only_reads, seen = threading.Event(), threading.Event(), set()
+    read = "read", "GET", "status", flooding.headers
 
-    def flood(kind: str, verb: str, path: str, headers: dict[str, str]) -> None:
+    def flood(*request: Any) -> None:
         while not has_ended.is_set():
+            kind, verb, path, headers = read if only_reads.is_set() else request
             body = json.dumps(job("flood", description=str(time.monotonic()))) if verb == "PUT" else None
             seen.add((kind, site.send(verb, f"/api/v1/{path}", body, headers).status))
 
-    def serve_the_others() -> bool:
+    def serve_the_others() -> None:
         for path in "/beat/second-job/0123456789abcdefghijklmn", "/calm/":
             assert site.send("GET", path, port=PUBLIC_PORT, is_plain=True).status == 200, path
         second.expect(201, "PUT", "checks/second-preview", job("second"))
         second.expect(200, "GET", "status")
         second.expect(204, "DELETE", "checks/second-preview")
-        return {("change", 429), ("read", 429), ("wrong", 401)} <= seen
 
-    floods = [("change", "PUT", "checks/flood", flooding.headers), ("read", "GET", "status", flooding.headers),
+    floods = [("change", "PUT", "checks/flood", flooding.headers), read,
               ("wrong", "GET", "status", Token(site, "quptime_api_" + "0" * 64).headers)]
     wait_for("the page", lambda: site.send("GET", "/calm/", port=PUBLIC_PORT, is_plain=True).status == 200)
     with concurrent.futures.ThreadPoolExecutor(24) as pool:
         clients = [pool.submit(flood, *arguments) for arguments in floods * 8]
         try:
-            rounds = [serve_the_others() for _ in range(5)]
-            while not rounds[-1]:
-                assert len(rounds) < 45, seen  # the second token has 100 changes
-                time.sleep(0.2)
-                rounds.append(serve_the_others())
+            for _ in range(5):
+                serve_the_others()
+            wait_for("refusals", lambda: {("change", 429), ("wrong", 401)} <= seen, 120)
+            serve_the_others()
+            only_reads.set()  # on a busy machine, a third of the clients stays below 10 reads a second
+            wait_for("a refused read", lambda: ("read", 429) in seen, 120)
+            serve_the_others()
         finally:
             has_ended.set()
         for client in clients:

@@ -32,9 +32,13 @@ foreach t : [
         'relays',
         'tls',
         'grpc',
+        'tunnels',
+        'add_office',
         'late_failures',
         'oauth',
+        'offices',
         'login_first',
+        'sessions',
         'quote_body',
         'url_keys',
         'beat',
@@ -49,6 +53,8 @@ foreach t : [
         'database_clients',
         'config',
         'replace',
+        'leftovers',
+        'turns',
         'import',
         'import_add',
         'import_pages',
@@ -64,6 +70,7 @@ foreach t : [
         'front_ends',
         'many_checks',
         'tags',
+        'customers',
         'http',
         'http_alone',
         'in_container',
@@ -74,6 +81,8 @@ foreach t : [
         'one_host',
         'evidence',
         'reports',
+        'customer_reports',
+        'many_pages',
         'restore',
         'typed',
         'hand_edit',
@@ -132,16 +141,18 @@ foreach t, suites : {
         )
 endforeach
 
-test(
-        'unvisited_page',
-        python,
-        args: ['-B', files('test_unvisited_page.py')],
-        suite: ['integration', 'release'],
-        protocol: 'tap',
-        timeout: 900,
-        depends: programs,
-        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
-)
+foreach t : ['deployments', 'login_apps', 'unvisited_page']
+        test(
+                t,
+                python,
+                args: ['-B', files('test_' + t + '.py')],
+                suite: ['integration', 'release'],
+                protocol: 'tap',
+                timeout: 900,
+                depends: programs + [disk_shim],
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+        )
+endforeach
 
 test(
         'broker_failures',

@@ -16,6 +16,7 @@ import urllib.request
 import yaml
 
 from harness import Cluster, HttpTarget, Webhook, die_with_parent, free_port, main, wait_for
+from test_http import get, served
 
 PROGRAM = shutil.which("prometheus-alertmanager")
 CASES = pathlib.Path(__file__).resolve().parents[1] / "data/channels/by_hand.jsonl"
@@ -126,6 +127,27 @@ def test_no_alert_is_left_after_a_tag_is_edited():
         wait_for("no alert is left", lambda: manager.alerts() == [])
         target.status = 503
         assert wait_for("the next DOWN fires", manager.alerts)[0]["labels"]["tags"] == ",staging,"
+    return None
+
+
+def test_a_further_failure_notifies_again():
+    if not PROGRAM:
+        return "needs prometheus-alertmanager"
+    with Cluster(1, timing="confirm-delay=200ms,grace=0") as cluster, \
+            served(node := cluster.up().nodes[0], public=True) as base:
+        manager = Alertmanager(cluster)
+        node.quctl("alert", "add", "alertmanager-api", "am", "--server", manager.url, "--default")
+        added = node.quctl("--json=short", "check", "add", "beat", "host", "--every", "1h", "--tags", "db",
+                           "--new-token")
+        url = base + urllib.parse.urlsplit(json.loads(added.stdout)["url"]).path
+        get(url + "/fail?findings=1", b"/var is full")
+        first = wait_for("DOWN fires", lambda: manager.notified("firing", "DOWN host"))[0]
+        get(url + "/fail?findings=1", b"db.service: timeout; /var is full")
+        wait_for("the further failure fires", lambda: len(manager.notified("firing", "DOWN host")) == 2)
+        wait_for("the first incident ends",
+                 lambda: [alert["labels"] == first["labels"] for alert in manager.alerts()] == [False])
+        get(url + "?findings=1")
+        wait_for("no alert is left", lambda: manager.alerts() == [])
     return None
 
 

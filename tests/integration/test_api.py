@@ -5,6 +5,7 @@ import contextlib
 import functools
 import json
 import pathlib
+import shlex
 import socket
 import ssl
 import subprocess
@@ -13,7 +14,7 @@ import harness
 import api_conditions
 import jsonschema
 import netns
-from api_client import PORT, Site, Token, plain_site
+from api_client import CHALLENGE, PORT, PUBLIC_PORT, Site, Token, plain_site
 from api_conditions import job
 from harness import in_namespace, wait_for
 from test_beat_tls import read_to_end
@@ -56,6 +57,7 @@ def test_bad_input_names_its_field_and_changes_nothing() -> None:
             ((422, "invalid", "name"), "PUT", "checks/a%00b", job("input")),
             ((422, "invalid", "name"), "PUT", "checks/input", job("input", name="another")),
             ((422, "invalid", "every"), "PUT", "checks/input", job("input", every="soon")),
+            ((422, "invalid", "intervall"), "PUT", "checks/input", job("input", intervall="1m")),
             ((422, "invalid", "depends_on"), "PUT", "checks/input", job("input", depends_on=["absent"])),
             ((422, "invalid", "checks"), "PUT", "maintenance/input", {"checks": ["absent"]}),
             ((422, "invalid", "dry_run"), "PUT", "checks/input?dry_run=1", job("input")),
@@ -92,11 +94,97 @@ def test_a_token_for_two_tags_never_reaches_production() -> None:
         for call in ("PUT", "maintenance/both"), ("POST", "acknowledge"):
             assert token.call(*call, {"tags": [entry]}).error == (403, "forbidden", "tags"), (call, entry)
     assert token.call("PUT", "maintenance/both", {"checks": ["both-live"]}).status == 422
+    token.expect(201, "PUT", "checks/both-web", api_conditions.closed_port(site(), "") | {"tags": ["both", "trial"]})
+    assert token.call("POST", "wait", {"tags": ["both"]}).error == (403, "forbidden", "tags")
+    token.expect(204, "DELETE", "checks/both-web")
 
     token.expect(201, "PUT", "maintenance/both", {"tags": ["eu+trial+both"]})
     token.expect(200, "PUT", "maintenance/both", {"tags": ["both+trial"]})
     held = {name for name, row in site().checks("both-").items() if "maintenance" in json.dumps(row["holds"])}
     assert held == {"both-own", "both-eu"}, held
+
+
+def test_a_job_keeps_its_url() -> None:
+    def beat() -> int:
+        return site().send("GET", f"/beat/cron/{secret}", port=PUBLIC_PORT, is_plain=True).status
+
+    token, secret = site().pipeline("cron"), "0123456789abcdefghijklmn"
+    token.expect(201, "PUT", "checks/cron", job("cron", token=secret))
+    assert secret not in json.dumps(token.expect(200, "PUT", "checks/cron", job("cron", description="again")))
+    assert beat() == 200
+    token.expect(200, "PUT", "checks/cron", job("cron", token=secret.upper()))
+    assert beat() == 404
+
+
+def test_an_operator_is_told_before_an_edit_that_a_put_undoes() -> None:
+    token = site().pipeline("shared")
+    token.expect(201, "PUT", "checks/shared", job("shared"))
+    line = shlex.join([str(harness.QUCTL), "check", "edit", "shared", "--every=2d"])
+    asked = subprocess.run(["script", "-qec", line, "/dev/null"], input="n\n", env=site().nodes[0].daemon.env(),
+                           capture_output=True, text=True, timeout=60)
+    assert asked.returncode == 1 and "will undo this edit" in asked.stdout, asked
+    assert token.expect(200, "GET", "checks/shared")["every"] == "24h"
+    assert "will undo this edit" in site().quctl("check", "edit", "shared", "--every=2d").stderr
+    assert token.expect(200, "GET", "checks/shared")["every"] != "24h"
+    assert "undo" not in site().quctl("check", "disable", "shared").stderr
+    assert token.expect(200, "PUT", "checks/shared", job("shared"))["disabled"]
+
+    token.expect(201, "PUT", "checks/shared-web", api_conditions.closed_port(site(), "shared"))
+    site().quctl("check", "disable", "shared-web")
+    assert "An operator has disabled" in token.call("POST", "wait", {"tags": ["shared"]}).text
+    token.expect(201, "PUT", "maintenance/shared", {"tags": ["shared"]})
+    assert "will undo this edit" in site().quctl("maintenance", "edit", "shared", "--for=5h").stderr
+    token.expect(204, "DELETE", "maintenance/shared")
+
+
+def test_a_token_reads_only_the_secrets_that_it_has_sent() -> None:
+    token, url = site().pipeline("heir"), f"http://admin:planted@{site().world_address}:9/?key=planted-in-the-url"
+    check = {"name": "heir", "type": "http", "target": url, "tags": ["heir"], "disabled": True}
+    site().apply({"checks": [check | {"headers": ["X-Team: planted"], "owner": "heir"}]}, "--add")
+    assert "planted" not in json.dumps(token.expect(200, "GET", "checks"))
+    assert token.expect(200, "PUT", "checks/heir", check)["target"] == url
+    site().quctl("check", "edit", "heir", "--yes", "--target", url.replace("planted", "changed"))
+    assert "changed" not in json.dumps(token.expect(200, "GET", "checks/heir"))
+    token.expect(204, "DELETE", "checks/heir")
+
+
+def test_a_restore_revives_no_preview() -> None:
+    token, backup = site().pipeline("gone"), site().folder / "backup"
+    token.expect(201, "PUT", "checks/gone-preview", job("gone"))
+    site().quctl("check", "add", "beat", "gone-job", "--every=1d", "--owner=git")
+    site().quctl("backup", backup)
+    token.expect(204, "DELETE", "checks/gone-preview")
+    site().quctl("check", "remove", "gone-job")
+    assert "gone-preview" in site().quctl("restore", "--missing", "--yes", backup).stderr
+    assert set(site().checks("gone-")) == {"gone-job"}
+
+
+def test_tokens_leave_waits_to_people() -> None:
+    tokens = [site().pipeline(f"crowd{n}", tags="crowd") for n in range(7)]
+    tokens[0].expect(201, "PUT", "checks/crowd", api_conditions.closed_port(site(), "crowd"))
+    with contextlib.ExitStack() as clients:
+        for token in tokens[:6] * 4:
+            client = clients.enter_context(contextlib.closing(site().connect()))
+            client.request("POST", "/api/v1/wait", '{"checks": ["crowd"], "timeout": "10m"}', token.headers)
+        tokens[6].expect(200, "GET", "checks")  # it passes the others on their way
+        assert tokens[6].call("POST", "wait", {"checks": ["crowd"]}).error == (429, "too-many", None)
+        assert site().quctl("check", "wait", "crowd", "--timeout=1s", check=False).returncode == 6
+    tokens[0].expect(204, "DELETE", "checks/crowd")
+
+
+def test_a_token_for_no_time_is_refused() -> None:
+    assert site().quctl("token", "add", "zero", "--all", "--for=0s", check=False).returncode != 0
+    assert "zero" not in site().quctl("token", "list").stdout
+
+
+def test_habits_of_other_clients() -> None:
+    token = site().pipeline("habits")
+    token.expect(201, "PUT", "checks/habits", json.dumps(job("habits")).encode("utf-8-sig"))
+    response = site().send("PUT", "/api/v1/checks/habits", json.dumps(job("habits")),
+                           token.headers | {"Expect": "100-continue"})
+    assert (response.headers["Connection"], response.headers["Cache-Control"]) == ("close", "no-store"), response
+    for secret, challenge in ("", CHALLENGE), ("guessed", CHALLENGE + ', error="invalid_token"'):
+        assert Token(site(), secret).call("GET", "status").headers["WWW-Authenticate"] == challenge
 
 
 def test_a_body_has_64_kib() -> None:

@@ -128,7 +128,8 @@ def test_show_diff_apply():
         rows = json.loads(b.quctl("config", "diff", document, "--json=short", check=False).stdout)
         assert rows[0].pop("hash") > 0 and rows == [{
             "kind": "changed", "object": "check", "id": check(a, "db")["id"], "name": "db",
-            "field": "interval", "from": "10s", "to": "15s", "dropped_notifications": 0}]
+            "field": "interval", "from": "10s", "to": "15s", "dropped_notifications": 0,
+            "unused_tokens": [], "unused_pages": []}]
         done = b.quctl("config", "apply", document)
         assert done.stdout.endswith(f"cluster version now {before + 1}\n"), done
         wait_for("the third has it", lambda: check(c, "db")["interval"] == "15s")

@@ -21,10 +21,15 @@ def instant(text):
     return datetime.datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp()
 
 
+def without_mean(row):
+    return {key: value for key, value in row.items() if key != "response_ms"}
+
+
 def ask(node, *args):
-    """The JSON of a command, or None while the node lacks entries."""
+    """The JSON of a command, or None while the node lacks entries. A report loses its response times, which are no
+    entries: no export has them, and the running hour counts as a whole. test_customer_reports.py has them."""
     done = node.quctl(*args, "--json", check=False)
-    return json.loads(done.stdout) if done.returncode == 0 and not done.stderr else None
+    return json.loads(done.stdout, object_hook=without_mean) if done.returncode == 0 and not done.stderr else None
 
 
 def rows(node, kind):
@@ -119,7 +124,7 @@ def check_withdrawal(cluster, span, outage, report):
     (now,) = ask(second, "report", "web", *span)
     assert (now["up"], now["down"], now["incidents"], now["withdrawn"]) == (report["up"], 0, 0, report["down"]), now
     assert now["blind"] == report["blind"] + report["down"], now
-    assert second.quctl("report").stdout.splitlines()[0].endswith("WITHDRAWN")
+    assert second.quctl("report").stdout.splitlines()[0].split()[-2:] == ["WITHDRAWN", "RESPONSE"]
     change(first, outage, "reinstate", *which)
     assert is_public(first) and ask(first, "report", "web", *span) == [report]
     change(second, withdrawn, "withdraw", *which, "--reason=<typo>")

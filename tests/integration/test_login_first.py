@@ -61,7 +61,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         elif app.redirects and self.path != "/login":
             self.answer(302, "", Location="/login")
         else:
-            self.answer(401 if is_api else 200, f"{session} Please sign in")
+            self.answer(401 if is_api else 200, f"{session} Please sign in: <input type=password>")
 
     def log_message(self, *_):
         pass

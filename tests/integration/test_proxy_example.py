@@ -29,7 +29,8 @@ def start_nginx(servers, upstream):
     for old, new in (("    listen [::]:80;\n", ""), ("listen 80", f"listen unix:{servers.dir}/plain"),
                      ("    listen [::]:443 ssl;\n", ""), ("listen 443", f"listen 127.0.0.1:{servers.port('nginx')}"),
                      (f"/etc/letsencrypt/live/{HOST}/fullchain.pem", "site.crt"),
-                     (f"/etc/letsencrypt/live/{HOST}/privkey.pem", "site.key"), ("http://127.0.0.1:9902", upstream)):
+                     (f"/etc/letsencrypt/live/{HOST}/privkey.pem", "site.key"), ("http://127.0.0.1:9902", upstream),
+                     ("/etc/nginx/", f"{servers.dir}/")):
         assert old in example, old
         example = example.replace(old, new)
     run_nginx(servers, "nginx", example)

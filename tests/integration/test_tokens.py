@@ -131,7 +131,7 @@ def bad_input_names_its_field(node, call):
             ("invalid", "tags", "WaitForChecks", "", {"tags": ["prod"]}),
             ("invalid", "timeout", "WaitForChecks", "", {"tags": ["preview"], "timeout": "11m"})):
         call.expect(outcome, *arguments, field=field)
-    assert call("PutCheck", "x", beat("preview", colour="red"))["detail"] == 'key 4: no such field "colour"'
+    call.expect("invalid", "PutCheck", "x", beat("preview", colour="red"), field="colour")
     call.expect("no-quorum", "PutCheck", "late", beat("preview"), within=-1)
     assert version(node) == before
 

@@ -50,7 +50,7 @@ ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_po
               "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command",
               "proxy", "tags", "after", "hours", "hours_for", "time_zone", "ca", "smtp_implicit_tls",
               "oauth_url", "oauth_client", "oauth_scope", "oauth_secret", "failed_test", "reason", "retry_at",
-              "report", "separate"]
+              "report", "separate", "customer", "turn", "periods"]
 
 
 @dataclasses.dataclass
@@ -405,9 +405,10 @@ HOLDS = [
     no(USAGE, "maintenance add x database --schedule never", "schedule"),
     ok("maintenance list", r"(?s)NAME +STATE +FROM +UNTIL +CHECKS .*work +active .*"),
     ok("--json=short maintenance list", keys=["id", "name", "checks", "tags", "all", "start", "schedule", "duration",
-                                              "reason", "announce", "owner", "active", "from", "until"]),
+                                              "reason", "announce", "owner", "revision", "active", "from", "until"]),
     no(USAGE, "maintenance list all", "Unexpected argument"),
-    ok("maintenance edit work --all --announce Upgrade.", "updated maintenance work until .* — " + VERSION),
+    ok("maintenance edit work --all --announce Upgrade.", "updated maintenance work until .* — " + VERSION,
+       err="no status page shows a check of window work"),
     ok("maintenance list", r"(?s).* ANNOUNCEMENT\n.*work +active [^\n]* all [^\n]* Upgrade\.\n.*"),
     ok("maintenance edit work --checks database --announce ''", "updated maintenance work until .* — " + VERSION),
     ok(f"maintenance edit weekly --schedule '{LATER_DAY} 03:00 UTC'", "updated maintenance weekly .*— " + VERSION),

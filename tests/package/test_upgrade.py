@@ -84,7 +84,8 @@ def report(node, since, until):
 
     def ask():
         done = node.quctl("report", "--json", "--tags", "shop", "--since", text(since), "--until", text(until))
-        rows = {row["name"]: row for row in json.loads(done.stdout)}
+        # The mean response time changes until the hour ends.
+        rows = {row["name"]: row | {"response_ms": None} for row in json.loads(done.stdout)}
         if done.stderr or any(row["up"] + row["down"] + row["blind"] != until - since for row in rows.values()):
             raise harness.Failure(f"{done.stderr} {rows}")
         return rows

@@ -24,10 +24,14 @@ bool finding(FindingKind what, bool found) {
 
 bool findings_are_complete(bool tell) {
         static const char *const texts[] = { FINDINGS(FINDING_TEXT) };
-        const FindingKind end = counts[FOUND_PAGERS] < FINDINGS_SEEDS_MIN ? FOUND_PAGERS : N_FINDINGS;
-        bool is_complete = true;
+        bool is_complete = true, is_expected = true;
 
-        for (FindingKind what = 0; what < end; what++) {
+        for (FindingKind what = 0; what < N_FINDINGS; what++) {
+                if (what == FOUND_PAGERS || what == FOUND_CALLERS || what == FOUND_CUSTOMERS ||
+                                what == FOUND_TURNS)
+                        is_expected = counts[what] >= FINDINGS_SEEDS_MIN;
+                if (!is_expected)
+                        continue;
                 if (counts[what] == 0)
                         (void) printf("FAILED: no oracle has read %s\n", texts[what]);
                 else if (tell)

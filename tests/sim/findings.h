@@ -35,7 +35,10 @@
         X(FOUND_PAGE, "a current state on a page")                                                          \
         X(FOUND_PAGE_RECOVERY, "a recovery on a page")                                                      \
         X(FOUND_BLIND_TIME, "the history of a time that was not observed")                                  \
-        /* The others need enough plays of this kind. */                                                    \
+        /* Each of the next groups needs enough plays of its first kind. */                                 \
+        X(FOUND_TURNS, "a play with turns")                                                                 \
+        X(FOUND_OTHER_TURN, "an alert that only its turn keeps off duty")                                   \
+        X(FOUND_END_OUT_OF_TURN, "an end that such an alert gets")                                          \
         X(FOUND_PAGERS, "a play with on-call services")                                                     \
         X(FOUND_SHARED_KEY, "a shared incident that a service opens")                                       \
         X(FOUND_SHARED_TAGS, "the tags of a further request about it")                                      \
@@ -44,7 +47,17 @@
         X(FOUND_MOVED, "its resolution by MOVED")                                                           \
         X(FOUND_OTHER_INCIDENT, "the other incident of a check that is still down then")                    \
         X(FOUND_DEPARTURE, "a check that leaves a shared incident without a request")                       \
-        X(FOUND_MOVE, "a check that moves to a new incident")
+        X(FOUND_MOVE, "a check that moves to a new incident")                                               \
+        X(FOUND_CALLERS, "a play with pipelines")                                                           \
+        X(FOUND_CURRENT_ANSWER, "an answer after a confirmed change")                                       \
+        X(FOUND_UNAVAILABLE, "a call that a node cannot answer")                                            \
+        X(FOUND_PASSED_WAIT, "a wait that passes")                                                          \
+        X(FOUND_CUSTOMERS, "a play with customers")                                                         \
+        X(FOUND_CUSTOMER_MESSAGE, "a message to a customer")                                                \
+        X(FOUND_FOREIGN_CHECK, "a check that it must not name")                                             \
+        X(FOUND_INTERNAL_TEXT, "an internal text in a message to the provider")                             \
+        X(FOUND_CUSTOMER_ENTRY, "an incident that a customer knows, beside its copy without customers")     \
+        X(FOUND_RELAPSE, "a relapse in both")
 
 #define FINDING_NAME(name, text) name,
 typedef enum FindingKind { FINDINGS(FINDING_NAME) N_FINDINGS } FindingKind;

@@ -38,6 +38,8 @@ static bool report(Sim *sim, SimNode *node) {
         beat.lists_findings = sim->scene->findings;
         beat.failed = text_is_set(sim->scene->findings);
         beat.message = (char *) sim->scene->findings;
+        beat.start_delay = sim->scene->start_delay;
+        beat.states_start_delay = beat.start_delay > 0;
         change->body = codec_encode_text(&beat_type, &beat);
         if (!scene_ask(sim, node, change, CALL_USEC))
                 return false;
@@ -166,6 +168,47 @@ static void play(Sim *sim) {
         scene_end(sim);
 }
 
+/* ---- a timer that starts its job late ---- */
+
+#define START_DELAY_USEC (60 * USEC_PER_SEC)
+
+static bool is_down(Sim *sim) {
+        return value_is_down(sim->oracle->newest, SCENE_CHECK);
+}
+
+static void run_late(Sim *sim) {
+        run_job(sim);
+        restart_master(sim);
+        scene_pass(sim, START_DELAY_USEC);
+        run_job(sim);
+}
+
+static void play_timer(Sim *sim) {
+        const usec_t decide = GRACE_USEC + SCENE_DECIDE_USEC + 2 * sim->rules.gather;
+
+        scene_begin(sim, "\"type\":\"beat\",\"interval\":\"2s\"," TIMES);
+        sim->scene->beat_at = sim->now - USEC_PER_SEC;
+        sim->scene->start_delay = START_DELAY_USEC;
+        run_late(sim);
+        sim->scene->start_delay = 0; /* a run by hand */
+        run_late(sim);
+        scene_expect(sim, NOTICE_DOWN, 0, "a timer uses its whole delay");
+
+        scene_pass(sim, START_DELAY_USEC + decide);
+        scene_expect(sim, NOTICE_DOWN, 1, "the job of a timer is dead");
+        for (unsigned i = 0; i < 3; i++)
+                run_job(sim);
+        scene_pass(sim, 2 * sim->rules.gather);
+        scene_expect(sim, NOTICE_RECOVERED, 1, "the job of a timer runs again");
+
+        run_job(sim);
+        scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{\"grace\":\"13s\"}");
+        play_until(sim, sim->now + GRACE_USEC + SCENE_DECIDE_USEC, is_down);
+        if (!is_down(sim))
+                sim_fail(sim, "a job has got other times, and keeps the delay of its timer");
+        scene_end(sim);
+}
+
 /* ---- a server ---- */
 
 /* Each silence is news once to an alert that has the DOWN of a finding, and so are its end and a further
@@ -173,11 +216,13 @@ static void play(Sim *sim) {
 bool jobs_has_news(const Sim *sim, const NoticeItem *item, usec_t told_at) {
         const Scene *scene = sim->scene;
 
-        if (!scene || !text_is_set(scene->findings) || !g_str_equal(notice_item_check_id(item), SCENE_CHECK))
+        if (!scene || !g_str_equal(notice_item_check_id(item), SCENE_CHECK))
+                return false;
+        if (scene->worsened_at > 0 && told_at < WALL_USEC + scene->worsened_at)
+                return true;
+        if (!text_is_set(scene->findings))
                 return false;
         if (scene->returned_at > 0 && told_at < WALL_USEC + scene->returned_at)
-                return true;
-        if (scene->worsened_at > 0 && told_at < WALL_USEC + scene->worsened_at)
                 return true;
         return sim->now - scene->beat_at >= (EVERY_USEC + GRACE_USEC) * 95 / 100 &&
                told_at < WALL_USEC + scene->beat_at + EVERY_USEC + GRACE_USEC;
@@ -228,6 +273,25 @@ static void fail_three_times(Sim *sim) {
         }
 }
 
+static void play_rejected_finding(Sim *sim) {
+        scene_begin(sim, "\"type\":\"beat\"," TIMES);
+        sim->scene->beat_at = sim->now - USEC_PER_SEC;
+        run_server(sim, "/var is full");
+        scene_expect(sim, NOTICE_DOWN, 1, "a server has a finding");
+
+        sim->relays[0].state = RELAY_REFUSES;
+        sim->scene->worsened_at = sim->now;
+        run_server(sim, "db.service: timeout; /var is full");
+        scene_expect(sim, NOTICE_REMINDER, 0, "the mail server rejects a further failure");
+        restart_master(sim);
+        sim->relays[0].state = RELAY_TAKES;
+        for (const usec_t end = sim->now + sim->rules.rejected + SCENE_DECIDE_USEC;
+                        sim->now < end && !sim->failure;)
+                run_job(sim);
+        scene_expect(sim, NOTICE_REMINDER, 1, "the mail server works again");
+        scene_end(sim);
+}
+
 static void play_server(Sim *sim) {
         scene_begin(sim, "\"type\":\"beat\",\"tags\":[\"server\"]," TIMES);
         sim->scene->beat_at = sim->now - USEC_PER_SEC;
@@ -261,5 +325,9 @@ const Script job_scripts[] = {
                         "A server's finding returns, and it dies with and without one, while the master "
                         "restarts",
                         15, 0, play_server },
+        { "timer", "A timer starts its job late, then the job dies, and then it gets other times", 10, 0,
+                        play_timer },
+        { "rejected-finding", "The only mail server rejects a further failure, and later takes it", 10, 0,
+                        play_rejected_finding },
         {},
 };

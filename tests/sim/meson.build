@@ -4,11 +4,14 @@ quptime_sim = executable(
         files(
                 'archives.c',
                 'blind-spots.c',
+                'callers.c',
                 'clocks.c',
+                'customers.c',
                 'disk.c',
                 'editors.c',
                 'faults.c',
                 'findings.c',
+                'gateways.c',
                 'history-file.c',
                 'history-replay.c',
                 'homes.c',
@@ -21,10 +24,12 @@ quptime_sim = executable(
                 'main.c',
                 'network.c',
                 'node.c',
+                'offices.c',
                 'on-call.c',
                 'operators.c',
                 'oracle-blindness.c',
                 'oracle-clocks.c',
+                'oracle-customers.c',
                 'oracle-end.c',
                 'oracle-episodes.c',
                 'oracle-failures.c',
@@ -81,11 +86,16 @@ test(
         timeout: 1800,
 )
 # Seeds that have once failed.
-foreach seed : ['403', '31370802', '31370985', '41001049', '41002167', '270108056']
+foreach seed : ['352', '403', '31370802', '31370985', '41001049', '41002167', '270108056']
         test('sim-' + seed, quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', seed], timeout: 300)
 endforeach
 # These all have on-call services that share incidents.
 test('sim-pagers', quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', '2001..2050'], timeout: 1800)
+# These all have pipelines that read and wait.
+test('sim-turns', quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', '2901..2950'], timeout: 1800)
+test('sim-callers', quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', '2351..2400'], timeout: 1800)
+# These all have customers.
+test('sim-customers', quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', '2601..2650'], timeout: 1800)
 test('sim-more', quptime_sim, suite: ['sim', 'release'], args: ['--seeds', '51..2000'], timeout: 3600)
 test(
         'sim-scenes',

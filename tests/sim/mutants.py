@@ -23,6 +23,9 @@ from rooms import find_included, include_folders  # noqa: E402
 
 SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
 PAGER_SEEDS = "2001..2300"  # as in sim.h
+CALLER_SEEDS = "2301..2600"
+CUSTOMER_SEEDS = "2601..2900"
+TURN_SEEDS = "2901..3200"
 SHARED_INCIDENT_TESTS = ("wording-shared", "alerts-shared")
 UNIT_CPU_SECONDS = 60  # ends a mutant that loops
 SIMULATOR = "tests/sim/quptime-sim"
@@ -256,7 +259,7 @@ MUTANTS = {
     "a window holds only until its end": (
         "alerts/holds.c", "usec_add(last->end, longer)", "last->end"),
     "the window of a dependency holds nothing back": (
-        "alerts/holds.c", "unless_over(holds, cause->period, grace)", "NULL"),
+        "alerts/holds.c", "unless_over(holds, period, grace)", "NULL"),
     "a dependency holds nothing back": (
         "alerts/holds.c", "hold.behind = other;", ";"),
     "a dependency holds forever": (
@@ -352,7 +355,7 @@ MUTANTS = {
     "reminders during a window": (
         "alerts/rules.c", "holds_period(holds, q->check, holds->timing->grace)", "NULL"),
     "an acknowledgement is not sent": (
-        "cluster/plan-acknowledge.c", "sent->ack_begun = sent->knows;", ";"),
+        "cluster/plan-acknowledge.c", "sent->ack_begun = sent->knows &&", "sent->ack_begun = false &&"),
     "an acknowledgement never ends": (
         "alerts/notifier.c", "incident_end_acknowledgement(draft_edit(pass->draft, record));", ";"),
     "a late failure is certain": (
@@ -478,7 +481,7 @@ MUTANTS = {
         "core/probing.c", "core->removed || core->probes->len", "core->probes->len"),
     "probes outlive what they were made for": (
         "core/probing.c", "core_emit(core, CORE_CANCEL)->number = running->number; "
-        "g_ptr_array_remove_index(core->probes, i - 1);", ""),
+        "wait_probes_end(core, running, /* observation= */ nullptr); g_ptr_array_remove_index(core->probes, i - 1);", ""),
     "answers to its own changes do not reach the verdict": (
         "core/changes.c", "coordinator_answered(core->coordinator, asked->number, answer->outcome, &instant);", ""),
     "a node is down after a second of silence": (
@@ -761,7 +764,7 @@ MUTANTS = {
         "incident->account->number = down->number;",
         "incident->account->number = down->number; incident->account->down = usec_sub(began, incident->since);"),
     "each outage restarts a delay": (
-        "alerts/waits.c", "if (!was_recovery_told(incident))", "if (false)"),
+        "alerts/waits.c", "if (was_recovery_told(value, incident))", "if (true)"),
     "a gap in the future ends an incident": (
         "alerts/incidents.c", "&& holds_has_happened(holds, end)", ""),
     "a delay runs on during a hold": (
@@ -776,8 +779,8 @@ MUTANTS = {
         "alerts/holds.c", "other->after_usec > 0", "false"),
     "an acknowledgement does not stop a ladder": (
         "alerts/waits.c",
-        "wait.is_acknowledged = holds_wait_by_all_clocks",
-        "wait.is_acknowledged = false && holds_wait_by_all_clocks"),
+        "wait.is_acknowledged = !is_customer",
+        "wait.is_acknowledged = false && !is_customer"),
     "an acknowledgement hides the next outage": (
         "alerts/incidents.c", "if (hides_next_outage(value, incident, check))", "if (false)"),
     "every DOWN of an incident waits": (
@@ -797,7 +800,7 @@ MUTANTS = {
     "ACKNOWLEDGED is sent off duty": (
         "alerts/rules.c", "if (!text_is_set(alert->hours)) return true;", "return true;"),
     "ALERT FAILING waits for the hours": (
-        "alerts/rules.c", "incident->kind == INCIDENT_ALERT || !holds_is_off_duty", "!holds_is_off_duty"),
+        "alerts/rules.c", "is_urgent_failure(holds, incident) || !holds_is_off_duty", "!holds_is_off_duty"),
     "EXPIRING goes to all levels": (
         "alerts/rules.c", "precedence_takes_expiring(holds->precedence, check, other, alert)", "false"),
     "the last EXPIRING does not escalate": (
@@ -821,7 +824,7 @@ MUTANTS = {
     "a node that was offline wakes all levels": (
         "core/quorum-ladder.c", "earlier->failed > later->failed", "earlier->failed > 0"),
     "hours join the outages of a night": (
-        "alerts/incidents.c", "text_is_set(alert->hours) || alert->disabled", "alert->disabled"),
+        "alerts/incidents.c", "alert_may_miss_end(alert) || alert->disabled", "alert->customer || alert->disabled"),
     "RECOVERED while the next DOWN waits": (
         "alerts/withhold.c", "if (down.action == RULE_HOLD)", "if (false)"),
     "RECOVERED while the next DOWN awaits its round": (
@@ -829,8 +832,8 @@ MUTANTS = {
     "RECOVERED for a check that is no longer watched": (
         "alerts/rules.c", "return state == CHECK_UNKNOWN;", "return false;"),
     "RECOVERED although no DOWN follows": (
-        "alerts/rules.c", "return !holds_notifies(holds, alert, check) || on_duty == USEC_INFINITY;",
-        "return false;"),
+        "alerts/rules.c", "return !holds_notifies(holds, alert, check) || holds_hours_start(holds, alert, holds->now)"
+        " == USEC_INFINITY;", "return false;"),
     "RECOVERED of a past outage without votes": (
         "alerts/rules.c", "return on_duty;", "return 0;"),
     "the wait for the hours is time without a verdict": (
@@ -870,7 +873,7 @@ MUTANTS = {
     "later levels do not count anew": (
         "alerts/waits.c", "if (sent->again && !sent->knows &&", "if (false &&"),
     "a failed job waits for the first delay": (
-        "alerts/waits.c", "return job_has_reported_failure(value, check) ?", "return false ?"),
+        "alerts/waits.c", "if (job_has_reported_failure(value, check) &&", "if (false &&"),
     "a finding skips the delay": (
         "alerts/waits.c", "|| beat_is_from_server(beat)", ""),
     "one bad look outlasts a minute": (
@@ -1019,9 +1022,9 @@ MUTANTS = {
     "RECOVERED does not wait for the checks of its DOWN": (
         "alerts/together.c", "expect(together, sent->down_at, AT_ANY_MOMENT);", ""),
     "the next level overtakes a DOWN that waits": (
-        "alerts/together.c", "if (down_delay(check, other) > down_delay(check, alert))", "if (false)"),
+        "alerts/together.c", "if (alert_comes_before(check, alert, other))", "if (false)"),
     "planned work is a first outage": (
-        "alerts/incidents.c", "!was_planned(incident, timing) &&", ""),
+        "alerts/incidents.c", "!was_planned(value, incident, timing) &&", ""),
     "incidents are numbered by their transitions": (
         "alerts/incidents.c", "transition->when / USEC_PER_MSEC", "transition->number"),
     "a disabled alert loses its RECOVERED at once": (
@@ -1201,6 +1204,13 @@ MUTANTS = {
         "cluster/plan-check.c", "former = former_probers(plan->value, before, after);", "former = 0;"),
     "a timer's delay outlasts new times": (
         "cluster/plan-check.c", "&& before->grace == after->grace", ""),
+    "a timer's delay does not count": (
+        "core/beats.c", "usec_add(watch->grace, watch->last->start_delay)", "watch->grace"),
+    "a run by hand ends a timer's delay": ("cluster/plan-check.c", "if (report->states_start_delay)", "if (true)"),
+    "a node without IPv4 blames the target": ("verdict/family.c", "return state == FAMILY_UNREACHABLE;", "return false;"),
+    "an unreachable network is always the node's own": ("verdict/family.c", "&& state == FAMILY_UNKNOWN", ""),
+    "a disabled check forgets its hosts": ("cluster/plan-check.c", "if (keep_hosts(plan, before, after))", "if (false)"),
+    "Alertmanager gets a further failure as an update": ("config/preset.c", "has_key_among_labels(alert) ||", ""),
     "a rejected further failure is lost": (
         "delivery/notices.c", "item_note_has(item, NOTED_FURTHER_FAILURE) &&", "false &&"),
     "a rejected ALERT FAILING is forgotten": (
@@ -1284,6 +1294,85 @@ MUTANTS = {
         "model/finding-memory.c", "if (mark == FINDING_COVERED)", "if (false)"),
     "a message has two ends of one check": (
         "wording/texts.c", "notice.items = items;", ""),
+    "an ended session is used": (
+        "verdict/session-probe.c", "return now_usec >= login_due(probe, now_usec) ?",
+        "return probe->session->login.made == 0 ?"),
+    "a wait takes the present session": (
+        "verdict/session-probe.c", "if (is_outdated(probe->check, session))", "if (false)"),
+    "a wait shares an earlier login": (
+        "verdict/session-probe.c", "if (is_outdated(probe->check, &probe->sent) &&", "if (false &&"),
+    "all voters log in at once": ("verdict/session-probe.c", "return rank % TURNS *", "return 0 *"),
+    "a working session is not repeated": ("verdict/session-probe.c", "may_retry && probe->was_passing &&", "false &&"),
+    "a repeat that passes hides the failure": (
+        "verdict/session-probe.c", "if (probe->is_repeating && !probe->is_inverted)", "if (false)"),
+    "a failure causes no login": (
+        "verdict/session-probe.c", "if (may_retry && now_usec >= cure_due(probe, now_usec))", "if (false)"),
+    "a token that ends on its way convicts the target": (
+        "verdict/session-probe.c", "if (may_retry && now_usec >= session_end(probe->session, now_usec))", "if (false)"),
+    "a replaced session convicts the target": (
+        "verdict/session-probe.c", "probe->sent.version != probe->session->version)", "false)"),
+    "a slow probe forgets its login": (
+        "verdict/session-probe.c", "probe->check->postponed = probe->sent.login.made;", ""),
+    "a refused login is down": ("verdict/session-probe.c", "if (sent->login.is_refused &&", "if (false &&"),
+    "an unproven session that is turned away is down": (
+        "verdict/session-probe.c", "if (!sent->is_proven)", "if (false)"),
+    "a page that looks like a wrong password abstains": (
+        "verdict/session-probe.c", "if (!probe->had_verdict || probe->is_inverted)", "if (true)"),
+    "a wrong page of a new check is down": ("verdict/session-probe.c", "!probe->had_verdict ||", ""),
+    "a wrong password passes an inverted check": (
+        "verdict/session-probe.c", "if (!probe->had_verdict || probe->is_inverted)", "if (!probe->had_verdict)"),
+    "an empty session passes": ("verdict/session-probe.c", "&& probe->sent.login.kind != SESSION_EMPTY)", ")"),
+    "no request is compared with a stranger's": (
+        "verdict/session-probe.c", "probe->is_comparing = needs_comparison(probe, answer, now_usec);", ""),
+    "a known session leaves the spare login used": (
+        "verdict/session-probe.c", "= true; probe->session->spare_from = 0;", "= true;"),
+    "an outage page refuses the password": ("verdict/session-probe.c", "is_refused && !probe->is_echo", "is_refused"),
+    "an outage page keeps the spare login": (
+        "verdict/session-probe.c", "session->has_met_outage_page && is_page_gone", "false"),
+    "each outage page gives the spare login back": (
+        "verdict/session-probe.c", "= !is_turned_away && status == session->login.status;", "= true;"),
+    "a refused password hides a broken page": ("verdict/session-probe.c", "|= is_turned_away;", "|= false;"),
+    "a lone voter shares its account": ("verdict/session-probe.c", "&& !probe->is_lone_voter", ""),
+    "a vain token holds back that for another fault": ("verdict/session-probe.c", "&& !is_new_fault", ""),
+    "the usual redirect leads to the login": ("verdict/session-answer.c", "&& !response->is_usual_place", ""),
+    "one refused token is down": (
+        "verdict/session-probe.c", "if (first == 0 || sent->login.made < first + time_to_become_valid(&sent->login))",
+        "if (false)"),
+    "no account seems shared": (
+        "verdict/session-probe.c", "probe->was_turned_away && !probe->is_lone_voter", "false"),
+    "the cookies of a refusal are kept": (
+        "verdict/session-probe.c", "answer != SESSION_TURNED_AWAY && probe->sent.version ==", "probe->sent.version =="),
+    "renewed cookies are dropped": ("verdict/session-probe.c", "if (response->renews_cookies)", "if (false)"),
+    "each wrong answer costs a billed token": ("verdict/session-probe.c", "is_vain ? session->vain_until : 0", "0"),
+    "a new redirect causes no login": (
+        "verdict/session-probe.c", "if (check->place == 0 || check->place == check->usual_place)", "if (true)"),
+    "a failed login hides a wrong answer": (
+        "verdict/session-probe.c", "return has_met_wrong_answer &&", "return false &&"),
+    "an unproven login has no pause": (
+        "verdict/session.c", "was_ended ? SESSION_PAUSE_MIN_USEC : SESSION_UNPROVEN_PAUSE_USEC",
+        "SESSION_PAUSE_MIN_USEC"),
+    "a shared account has the long pause": (
+        "verdict/session.c", "was_ended ? SESSION_PAUSE_MIN_USEC : SESSION_UNPROVEN_PAUSE_USEC",
+        "SESSION_UNPROVEN_PAUSE_USEC"),
+    "a changed answer gets no spare login": (
+        "verdict/session.c", "need.is_asked || need.has_changed ||", "need.is_asked ||"),
+    "a user gets no spare login": ("verdict/session.c", "deserves_spare = need.is_asked ||", "deserves_spare ="),
+    "an untried session gets no spare login": ("verdict/session.c", "|| may_be_lost;", ";"),
+    "the spare login is never used up": (
+        "verdict/session.c", "session->spare_from = login->made + SESSION_UNPROVEN_PAUSE_USEC;", ";"),
+    "a pass does not restore the spare login": (
+        "verdict/session.c", "is_refused = false; session->spare_from = 0;", "is_refused = false;"),
+    "the pause of a proven login does not double": (
+        "verdict/session.c", "CLAMP(lasted, SESSION_PAUSE_MIN_USEC, SESSION_PAUSE_MAX_USEC)", "SESSION_PAUSE_MIN_USEC"),
+    "a token is not proven": ("verdict/session.c", "if (login->kind == SESSION_TOKEN)", "if (false)"),
+    "a 403 does not turn away": ("verdict/session-answer.c", "(status == 401 || status == 403)", "status == 401"),
+    "a password field does not turn away": ("verdict/session-answer.c", "response->has_password_field &&", "false &&"),
+    "a redirect to the login does not turn away": (
+        "verdict/session-answer.c", "if (response->was_sent_to_login &&", "if (false &&"),
+    "a 503 is worth a login": ("verdict/session-answer.c", "|| status > 500", ""),
+    "one failed login counts for each probe": ("verdict/failed-login.c", "&& failure->request != facts->counted", ""),
+    "a missing login of a new check is down": (
+        "verdict/failed-login.c", "(facts->had_verdict || !failure->is_missing)", "true"),
 }
 
 # The seeds up to SEEDS_MAX play no shared incidents, so these mutants get PAGER_SEEDS.
@@ -1402,6 +1491,180 @@ OF_SHARED_INCIDENTS = {
         "alerts/notifier.c", "if (batch->needs_refresh &&", "if (false &&"),
 }
 MUTANTS.update(OF_SHARED_INCIDENTS)
+
+# Likewise, these get CALLER_SEEDS.
+OF_CALLERS = {
+    "a call is answered from a copy that lags": (
+        "core/refresh.c", "return number <= core->refresh.proven;", "return true;"),
+    "an earlier proof serves a later call": (
+        "core/refresh.c", "core->refresh.proven = number;", "core->refresh.proven = core->refresh.wanted;"),
+    "one good probe passes a wait": (
+        "verdict/check-wait.c", "run->n_passed >= run_needs(run) &&", "run->n_passed > 0 &&"),
+    "one voter passes a wait": (
+        "verdict/check-wait.c", "MAX(n_voters, 1) : majority_of(n_voters);", "MAX(n_voters, 1) : 1;"),
+    "a wait counts a failed probe as good": (
+        "verdict/check-wait.c", "if (vote->kind == WAIT_VOTE_PASSED) {", "if (true) {"),
+    "a late change is made": (
+        "consensus/batch.c", "if (c->now >= queued->deadline)", "if (false)",
+        "consensus/forwarding.c", "|| c->now >= deadline_of(c, forward))", ")"),
+}
+MUTANTS.update(OF_CALLERS)
+
+# The seeds play the line only in one scene, so most of these are noticed by a simulated office.
+OF_LINES = {
+    "a failure behind a line needs no test": (
+        "core/path-tests.c", "!path || !result_needs_path_test(check, observation)", "true"),
+    "one good test is enough on a lossy line": (
+        "verdict/line.c", "FAILURES_MAX = 20", "FAILURES_MAX = 1"),
+    "a slow test is no trouble": (
+        "verdict/line.c", "fails ? !line->is_failing : is_slow", "fails && !line->is_failing"),
+    "each failed probe of a dead line is a trouble": (
+        "verdict/line.c", "fails ? !line->is_failing : is_slow", "fails || is_slow"),
+    "a refusal may be a loss": (
+        "verdict/line.c", "return !is_answer ||", "return true ||"),
+    "a test serves a later failure": (
+        "core/path-tests.c", "test->result == OBSERVATION_OK && !held->is_served", "false"),
+    "tests of a path have no distance": (
+        "core/path-tests.c", "now.boottime + PATH_TEST_SPACING_USEC", "now.boottime"),
+    "an old failure overtakes a pass": (
+        "core/path-tests.c", "release_overtaken(core, now, watch, check->id);", ""),
+    "a round does not wait for the test": (
+        "verdict/rounds.c", "+ for_test,", ","),
+    "a failed test leaves the path to its interval": (
+        "core/path-tests.c", "schedule_hasten(core->schedule, watch->path->id, now.boottime);", ";"),
+    "a dead line leaves its checks to their intervals": (
+        "core/probing.c", "probe_behind_path(core, before, id, now.boottime);", ""),
+    "a disabled path is tested": (
+        "cluster/paths.c", "path && !path->disabled ?", "path ?"),
+    "a path stands for each host": (
+        "cluster/reach.c", "&& !check_is_path(value, check)", ""),
+    "a dead line explains no missing verdict": (
+        "alerts/causes.c", "if (!path) return false;", "return false;"),
+    "every alert knows of a dead line": (
+        "alerts/causes.c", "!knows_outage(holds, alert, path->id, true) &&", "false &&"),
+    "the DOWN of a line names no checks": (
+        "alerts/unmonitored.c", "add_checks_behind(value, cause->id, alert, names);", ";"),
+    "a job is up behind a dead line": (
+        "core/beats.c", "if (is_cut_off(core->value, dead_path, beat))", "if (false)"),
+    "a dead line excuses no beat": (
+        "alerts/missed-beats.c", "if (check_dead_path(value, check)) return RECEIVERS_NONE;", ""),
+    "a line that dies at the deadline excuses no beat": (
+        "alerts/missed-beats.c", "holds->now > deadline_of(check, beat, expected) && check_dead_path(holds->value, check)",
+        "false"),
+    "a reported failure needs the line": (
+        "verdict/line.c", "&& reason_is_missing_beat(result->reason)", ""),
+    "a dead line closes a port": (
+        "verdict/line.c", "(check->invert ? OBSERVATION_OK : OBSERVATION_FAILED)", "OBSERVATION_FAILED"),
+    "a node without the line tests it for a job": (
+        "core/path-tests.c", "|| votes_on_check(core->value, path, core->node_id)", "|| true"),
+    "a public name behind a line is public": (
+        "cluster/reach.c", "if (check_has_path(check)) return PLACE_PRIVATE;", ""),
+}
+MUTANTS.update(OF_LINES)
+
+# Likewise, these get CUSTOMER_SEEDS.
+OF_CUSTOMERS = {
+    "a customer gets warnings": (
+        "alerts/rules.c", "if (q->alert->customer && !concerns_customers(q->incident->kind))", "if (false)"),
+    "a customer's dead mailbox wakes all levels": (
+        "alerts/rules.c", "&& !(failing && failing->customer)", ""),
+    "a customer gets the recovery of another's target": ("alerts/rules.c", "|| has_left_customer(q)", ""),
+    "a customer reads the new name of a former check": (
+        "alerts/gather.c", "customer_view_hide_former_check(alert, due->check, item);", ""),
+    "a customer gets the outages of nodes": (
+        "model/document.c", "alert->customer && check->type == CHECK_NODE", "false"),
+    "a customer gets UP": (
+        "alerts/incidents.c", "alert->after_usec == 0 && !alert->customer", "alert->after_usec == 0",
+        "alerts/gather.c", "|| alert->customer)", ")"),
+    "a customer gets ACKNOWLEDGED": (
+        "alerts/rules.c", "alert->disabled || alert->customer)", "alert->disabled)",
+        "cluster/plan-acknowledge.c", "&& !entry_is_of_customer(plan->value, sent)", ""),
+    "a customer gets NO QUORUM": (
+        "core/quorum-ladder.c", "&& !alert->customer", "", "core/quorum.c", "if (alert->customer)", "if (false)"),
+    "a customer stands in for a node": ("alerts/stand-ins.c", "if (alert->customer)", "if (false)"),
+    "customers crowd out the stand-ins": ("alerts/notifier.c", "&& !batch->alert->customer", ""),
+    "an acknowledgement hides an outage from a customer": (
+        "alerts/waits.c", "wait.is_acknowledged = !is_customer(alert) &&", "wait.is_acknowledged ="),
+    "the end of an acknowledgement reminds a customer": (
+        "alerts/rules.c", "q->sent->ack_ended && !q->alert->customer", "q->sent->ack_ended"),
+    "an acknowledgement delays a customer's RECOVERED": ("alerts/rules.c", "&& !(alert && alert->customer)", ""),
+    "a failed job skips a customer's delay": (
+        "alerts/waits.c", "job_has_reported_failure(value, check) && !is_customer(alert)",
+        "job_has_reported_failure(value, check)"),
+    "CANNOT PROBE skips a customer's delay": ("alerts/waits.c", "if (alert->customer) return", "if (false) return"),
+    "a customer's delay restarts with the ladder": (
+        "alerts/waits.c", "if (is_customer(alert) && (incident->reopened", "if (false && (incident->reopened"),
+    "a customer's delay counts before a server's deadline": (
+        "alerts/waits.c", "(incident->reopened || !server_is_silent(value, check->id))", "true"),
+    "a customer is a level": (
+        "alerts/holds.c", "return !one->customer && !other->customer &&", "return"),
+    "a customer is on the ladder": (
+        "alerts/holds.c", "alert->customer ? holds->customers_of_listed : holds->alerts_of_listed",
+        "holds->alerts_of_listed"),
+    "a customer counts as told": ("alerts/waits.c", "alert->disabled || alert->customer)", "alert->disabled)"),
+    "a customer's RECOVERED restarts the delays": (
+        "alerts/waits.c", "incident->transition->when && !entry_is_of_customer(value, sent)",
+        "incident->transition->when"),
+    "a removed customer's RECOVERED restarts the delays": (
+        "alerts/alerts.c", "forget_removed_customers(before, after, draft);", ""),
+    "a customer's RECOVERED makes a new outage": (
+        "alerts/incidents.c", "sent->again && !entry_is_of_customer(value, sent)", "sent->again"),
+    "an incident waits for a customer's RECOVERED": (
+        "alerts/incidents.c", "alert_may_miss_end(alert)", "text_is_set(alert->hours)"),
+    "a customer's DOWN of a dependency holds the provider back": (
+        "alerts/holds.c", "&& share_knowledge(alert, reader)", ""),
+    "a customer takes a pipeline's default alerts": ("cluster/token-reach.c", "&& !alert->customer", ""),
+    "a customer keeps the heartbeat alive": (
+        "alerts/alerts.c", "alert->disabled || alert->customer", "alert->disabled"),
+    "a customer's DOWN keeps the heartbeat alive": ("alerts/untold.c", "&& !entry_is_of_customer(value, sent)", ""),
+    "a failing customer stops the heartbeat": ("alerts/untold.c", "|| alert->customer", ""),
+    "a customer reads the description and the tags": (
+        "wording/customer-view.c", "hide_settings(item->transition->check);", ""),
+    "a customer gets the link": ("wording/customer-view.c", "g_clear_pointer(&notice->private_url, g_free);", ""),
+    "a customer reads the acknowledgement": ("wording/customer-view.c", "hide_acknowledgement(item);", ""),
+    "a customer reads the names of nodes": ("wording/customer-view.c", "hide_nodes(item);", ""),
+    "a customer reads why a node cannot probe": ("wording/customer-view.c", "hide_reasons(item);", ""),
+    "a customer gets commands": ("wording/texts.c", "if (!item_note_has(item, NOTED_FOR_CUSTOMER))", "if (true)"),
+    "a customer's labels have the tags": ("wording/opening.c", "&& !alert->customer", ""),
+    "a customer gets RECOVERED for a check that is down again": (
+        "alerts/withhold.c", "!alert_may_miss_end(alert)", "!text_is_set(alert->hours)"),
+    "a customer's incident keeps the tags": (
+        "alerts/kept-tags.c", "alert->customer ? g_new0(char *, 1) :", ""),
+    "a customer reads the name of another's dependency": (
+        "alerts/items.c", "&& may_name_dependency(holds->value, alert, sent->behind)", ""),
+}
+MUTANTS.update(OF_CUSTOMERS)
+
+# These get the unit tests of turns, and TURN_SEEDS.
+OF_TURNS = {
+    "a turn is ignored": (
+        "alerts/hours.c", "recurrence_in_turn(all, turn_of(alert->turn))", "all"),
+    "turns are counted from another Monday": (
+        "base/recurrence.c", "FIRST_MONDAY = 19723;", "FIRST_MONDAY = 19730;"),
+    "a turn has the weeks of UTC": (
+        "base/recurrence.c", "calendar_day(recurrence->calendar, start)", "(int64_t) (start / USEC_PER_DAY)"),
+    "a turn misses its first instant": (
+        "base/recurrence.c", "usec_sub(turn_start, 1)", "turn_start"),
+    "an end waits for the turn": (
+        "alerts/holds.c", "instant, hours_of_any_turn_at)", "instant, hours_at)"),
+    "an end out of turn ignores the hours": (
+        "alerts/rules.c", "(holds_end_awaits_hours(holds, alert) &&",
+        "(!alert->turn && holds_end_awaits_hours(holds, alert) &&"),
+    "an end out of turn needs no votes": (
+        "alerts/rules.c", "alert ? holds_end_hours_start(", "alert ? holds_hours_start("),
+    "the ladder dates an end by the turn": (
+        "alerts/rules.c", ": holds_end_hours_start(holds, alert, instant)",
+        ": holds_hours_start(holds, alert, instant)"),
+    "the status omits a RECOVERED out of turn": (
+        "alerts/ladder.c", "!holds_end_awaits_hours(holds, alert)", "!holds_is_off_duty(holds, alert)"),
+    "the search for gaps ignores turns": (
+        "config/warnings-alerts.c", "recurrence_in_turn(hours, turn_of(alert->turn))", "hours"),
+    "the search for gaps covers one week": (
+        "config/warnings-coverage.c", "if (do_all_turns_repeat_after(alerts, week + 1))", "if (true)"),
+    "hours end for good in silence": (
+        "config/warnings-alerts.c", "if (end)", "if (false)"),
+}
+MUTANTS.update(OF_TURNS)
 
 # Other tests notice these too, but they are updated with the texts. So only the judge counts.
 DOUBLED = ("wording/time-text.c", "? full_span_text(item->down)", "? full_span_text(2 * item->down)")
@@ -1571,6 +1834,16 @@ def notice(build, name, recorded):
         for test in SHARED_INCIDENT_TESTS:
             found = found or try_unit_test(build, test)
         return found or try_seeds(build, PAGER_SEEDS)
+    if name in OF_LINES:
+        return found or try_unit_test(build, "core-offices")
+    if name in OF_TURNS:
+        for test in "base-turns", "config-turns", "core-duty":
+            found = found or try_unit_test(build, test)
+        return found or try_seeds(build, TURN_SEEDS)
+    if name in OF_CALLERS:
+        return found or try_seeds(build, CALLER_SEEDS) or try_unit_test(build, "core-callers")
+    if name in OF_CUSTOMERS:
+        return found or try_unit_test(build, "core-customers") or try_seeds(build, CUSTOMER_SEEDS)
     found = found or try_seeds(build, f"1..{SEEDS_FEW}")
     for test in unit_tests(build.source, name):
         found = found or try_unit_test(build, test)

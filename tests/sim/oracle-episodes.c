@@ -8,6 +8,7 @@
 
 #include "config/report-fit.h"
 #include "model/item-note.h"
+#include "model/path.h"
 #include "oracle.h"
 
 #define POLL_USEC (5 * USEC_PER_SEC) /* until the master looks for a late failure again */
@@ -69,8 +70,8 @@ bool episodes_is_about(const NoticeItem *item) {
 /* also_settling: whether a dependency counts that no longer has enough drops. */
 static bool has_known_dependency(
                 const Moment *at, const Check *check, const Alert *alert, bool also_settling) {
-        for (char **p = check->depends_on; p && *p; p++) {
-                const Check *other = value_check(at->value, *p);
+        for (unsigned i = 0; check_dependency_at(check, i); i++) {
+                const Check *other = value_check(at->value, check_dependency_at(check, i));
                 const CheckStatus *status = other ? value_object(at->value, RECORD_STATUS, other->id) : NULL;
 
                 if (status && moment_knows_mark(at, other, alert) &&
@@ -103,7 +104,7 @@ static bool has_earlier_alert(const Moment *at, const Check *check, const Alert 
                 const Alert *other = records[i]->object;
 
                 if (other->after_usec < alert->after_usec && oracle_applies(at->value, other, check) &&
-                                !moment_is_off_duty(at, other) &&
+                                !other->customer && !moment_is_off_duty(at, other) &&
                                 !(alert->is_default && alert_has_tags(other)))
                         return true;
         }
@@ -251,11 +252,13 @@ static bool needs_end(const Sim *sim, const Moment *at, const Reader *reader, co
 
 static const char *find_due(const Sim *sim, const Moment *at, const Reader *reader, const Alert *alert) {
         const Check *check = value_object(at->value, RECORD_CHECK, reader->check_id);
+        const bool is_marked = g_strcmp0(mark_of(at->value, reader->check_id), reader->incident) == 0;
 
-        if (alert->disabled || moment_is_off_duty(at, alert) ||
+        if (alert->disabled || alert->customer ||
+                        moment_is_off_duty_for(at, alert, /* is_end= */ !is_marked) ||
                         oracle_is_queue_long(sim, at->value, alert, /* for_warning= */ true))
                 return NULL;
-        if (g_strcmp0(mark_of(at->value, reader->check_id), reader->incident) == 0)
+        if (is_marked)
                 return !reader->told && needs_unstable(sim, at, check, alert) ? "UNSTABLE" : NULL;
         return reader->told && needs_end(sim, at, reader, alert) ? "the end" : NULL;
 }

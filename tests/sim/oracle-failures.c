@@ -40,13 +40,17 @@ void failures_follow(Sim *sim, const Value *before, const Incident *opened) {
 void failures_expect(Sim *sim, const Value *value, const Made *down) {
         const Alert *alert = value_object(value, RECORD_ALERT, down->alert_id);
 
+        if (down->is_taken && !value_find(value, RECORD_NOTICE, down->id))
+                return;
         if (down->is_refused && alert && alert->revision == down->revision &&
                         !alert_failure(value, alert, &(AlertFailure){}))
-                sim_fail(sim, "a DOWN of an open incident was refused, and %s counts as working", alert->id);
+                sim_fail(sim, "the DOWN %s of an open incident was refused, and %s counts as working",
+                                down->id, alert->id);
 }
 
 /* An alert that works and could report the failure, if no such alert has been notified. Otherwise NULL. */
 static const Alert *find_silent_witness(const Value *value, const Incident *failing) {
+        const Alert *subject = value_object(value, RECORD_ALERT, failing->transition->check->id);
         const Alert *found = NULL;
         size_t n;
         Record *const *records = value_slice(value, RECORD_ALERT, &n);
@@ -55,11 +59,14 @@ static const Alert *find_silent_witness(const Value *value, const Incident *fail
                 const Alert *alert = records[i]->object;
                 const IncidentAlert *sent = incident_find_alert(failing, alert->id);
 
-                if (alert->disabled || strcmp(alert->id, failing->transition->check->id) == 0 ||
+                if (alert->disabled || alert->customer ||
+                                strcmp(alert->id, failing->transition->check->id) == 0 ||
                                 alert_failure(value, alert, &(AlertFailure){}))
                         continue;
                 if (sent && sent->knows)
                         return NULL;
+                if (subject && subject->customer && alert->hours_for_usec > 0)
+                        return NULL; /* the failure of a customer's alert may wait for these hours */
                 found = alert;
         }
         return found;

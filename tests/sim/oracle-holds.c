@@ -2,6 +2,7 @@
 
 /* What holds a DOWN back. It shares no code with alerts/holds.c. */
 
+#include "model/path.h"
 #include "oracle.h"
 
 static bool names(char **references, const Alert *alert) {
@@ -10,6 +11,8 @@ static bool names(char **references, const Alert *alert) {
 
 static bool is_chosen(const Alert *alert, const Check *check) {
         if (alert->disabled || names(check->suppress_alert_ids, alert))
+                return false;
+        if (alert->customer && check->type == CHECK_NODE)
                 return false;
         return alert->is_default || names(check->alert_ids, alert) || strv_overlap(alert->tags, check->tags);
 }
@@ -21,7 +24,7 @@ static size_t count_enabled_checks(const Value *value, const Alert *alert) {
         for (size_t i = 0; i < n; i++) {
                 const Check *check = checks[i]->object;
 
-                n_chosen += !check->disabled && is_chosen(alert, check);
+                n_chosen += !check->disabled && !alert->customer && is_chosen(alert, check);
         }
         return n_chosen;
 }
@@ -52,7 +55,7 @@ bool oracle_may_be_held(const Value *value, const Check *check) {
 
         (void) value_slice(value, RECORD_PERIOD, &n_periods);
         (void) value_slice(value, RECORD_WINDOW, &n_windows);
-        return n_periods + n_windows > 0 || (check->depends_on && *check->depends_on);
+        return n_periods + n_windows > 0 || check_has_dependencies(check);
 }
 
 Moment moment_now(const Sim *sim, const SimNode *master) {
@@ -93,25 +96,29 @@ bool moment_in_window(const Moment *at, const Check *check, usec_t longer) {
         return false;
 }
 
-/* To one of the alerts of the check that waits behind it. */
-static bool was_reported(const Moment *at, const CheckStatus *status, const Check *check) {
+/* To one of the alerts of the check that waits behind it. The messages of a customer count only for itself,
+ * and no others do. */
+static bool was_reported(
+                const Moment *at, const CheckStatus *status, const Check *check, const Alert *reader) {
         const Incident *incident = value_object(at->value, RECORD_INCIDENT, status->incident);
         size_t n;
         Record *const *alerts = value_slice(at->value, RECORD_ALERT, &n);
 
         for (size_t i = 0; incident && i < n; i++) {
                 const IncidentAlert *sent = incident_find_alert(incident, alerts[i]->id);
+                const Alert *alert = alerts[i]->object;
 
-                if (sent && (sent->knows || sent->again) &&
-                                oracle_applies(at->value, alerts[i]->object, check))
+                if ((alert->customer || reader->customer) && alert != reader)
+                        continue;
+                if (sent && (sent->knows || sent->again) && oracle_applies(at->value, alert, check))
                         return true;
         }
         return false;
 }
 
 static bool chain_has_delay(const Moment *at, const Check *check, const Alert *alert) {
-        for (char **p = check->depends_on; p && *p; p++) {
-                const Check *other = value_check(at->value, *p);
+        for (unsigned i = 0; check_dependency_at(check, i); i++) {
+                const Check *other = value_check(at->value, check_dependency_at(check, i));
 
                 if (other && chain_has_delay(at, other, alert))
                         return true;
@@ -123,7 +130,7 @@ static bool chain_has_delay(const Moment *at, const Check *check, const Alert *a
  * no delay. */
 static bool is_in_the_way(
                 const Moment *at, const CheckStatus *status, const Check *held, const Alert *alert) {
-        const bool counts = !chain_has_delay(at, held, alert) || was_reported(at, status, held);
+        const bool counts = !chain_has_delay(at, held, alert) || was_reported(at, status, held, alert);
 
         if (at->pauses_only && (!counts || status->state != CHECK_DOWN))
                 return false;
@@ -156,8 +163,8 @@ static const char *hold_of_dependencies(
         const usec_t until_steady = MAX(at->rules->grace, at->excused_for);
         const char *hold = NULL;
 
-        for (char **p = check->depends_on; p && *p && !hold; p++) {
-                const Check *other = value_check(at->value, *p);
+        for (unsigned i = 0; check_dependency_at(check, i) && !hold; i++) {
+                const Check *other = value_check(at->value, check_dependency_at(check, i));
                 const CheckStatus *status = other ? value_object(at->value, RECORD_STATUS, other->id) : NULL;
 
                 if (!other)

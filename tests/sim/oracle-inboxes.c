@@ -113,6 +113,7 @@ static void read_item(
 void inboxes_accept(Sim *sim, const SimAttempt *attempt) {
         Made *made = g_hash_table_lookup(sim->oracle->made, attempt->notice_id);
         const Notice *notice = value_object(sim->oracle->newest, RECORD_NOTICE, attempt->notice_id);
+        const bool is_timed_by_master = !attempt->is_orphan && !attempt->is_given_up;
         Inbox *inbox;
 
         /* Tests follow no rule. And an attempt cannot be recalled if its recipient is removed meanwhile. */
@@ -123,11 +124,11 @@ void inboxes_accept(Sim *sim, const SimAttempt *attempt) {
         if (attempt->is_per_incident && notice->items->len > 1 && !notice_first(notice)->shared)
                 sim_fail(sim, "%s is gathered for a service that keeps incidents", attempt->name);
         /* The master's clock may be 5 % fast. */
-        if (!attempt->is_per_incident && !attempt->is_orphan && inbox->last_at > 0 &&
+        if (!attempt->is_per_incident && is_timed_by_master && inbox->last_at > 0 &&
                         sim->now < inbox->last_at + sim->rules.gather * 95 / 100)
                 sim_fail(sim, "%s comes %.3f s after another message", attempt->name,
                                 (double) (sim->now - inbox->last_at) / 1e6);
-        if (!attempt->is_orphan)
+        if (is_timed_by_master)
                 inbox->last_at = sim->now;
         FOREACH (const NoticeItem, item, attempt->notice->items)
                 read_item(sim, inbox, attempt, made, item);

@@ -7,6 +7,7 @@
  *
  * This file counts the probes of each process by itself. It shares no code with verdict/recent.c. */
 
+#include "model/path.h"
 #include "oracle.h"
 
 #define N_LAST 40
@@ -78,8 +79,8 @@ static Witness *witness_of(const Sim *sim, const char *node_id, const char *chec
 }
 
 static bool has_bad_dependency(const Value *value, const Check *check) {
-        for (char **p = check->depends_on; p && *p; p++) {
-                const Check *other = value_check(value, *p);
+        for (unsigned i = 0; check_dependency_at(check, i); i++) {
+                const Check *other = value_check(value, check_dependency_at(check, i));
                 const CheckStatus *status = other ? value_object(value, RECORD_STATUS, other->id) : NULL;
 
                 if (status && status->state == CHECK_DOWN)
@@ -211,6 +212,18 @@ void marks_probed(Sim *sim, const SimNode *node, const Observation *observation)
                 }
 }
 
+static bool has_same_voters(const Value *before, const Check *old, const Value *after, const Check *new) {
+        if (value_n_voters(before) != value_n_voters(after))
+                return false;
+        for (size_t i = 0; i < value_n_voters(after); i++)
+                if (!g_str_equal(value_voter(before, i), value_voter(after, i)) ||
+                                oracle_votes_on(before, old, i) != oracle_votes_on(after, new, i))
+                        return false;
+        return true;
+}
+
+/* A node forgets its probes when the voters change, unless it is one of them. A probe that is still running
+ * then is the first of its next record. */
 void marks_committed(Sim *sim, const SimNode *node, const Value *before, const Value *after) {
         const int rank = value_voter_rank(after, node->id);
         size_t n;
@@ -220,7 +233,8 @@ void marks_committed(Sim *sim, const SimNode *node, const Value *before, const V
                 const Check *check = value_object(after, RECORD_CHECK, checks[i]->id);
 
                 if (!check || check_probes_differently(checks[i]->object, check) || rank < 0 ||
-                                !oracle_votes_on(after, check, (size_t) rank))
+                                (!oracle_votes_on(after, check, (size_t) rank) &&
+                                                !has_same_voters(before, checks[i]->object, after, check)))
                         witness_of(sim, node->id, checks[i]->id)->probes = (Probes){};
         }
 }

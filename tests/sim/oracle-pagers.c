@@ -141,6 +141,13 @@ static void follow_tags(Sim *sim, Ring *ring, const SimAttempt *attempt, const c
                                 ring->tags);
 }
 
+/* A single check is named in the title. The text has its name only in a command, which a link replaces. */
+static const char *naming_text(JsonObject *request, const SimAttempt *attempt) {
+        const bool is_single = attempt->notice->items->len == 1;
+
+        return json_object_get_string_member(request, is_single ? "entity_display_name" : "state_message");
+}
+
 void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
         g_autoptr(JsonNode) root = NULL;
         JsonObject *request;
@@ -162,7 +169,7 @@ void pagers_accept(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
         else if (g_str_equal(type, "ACKNOWLEDGEMENT"))
                 (void) finding(FOUND_SHARED_ACK, is_shared(ring));
         else
-                trigger(sim, ring, attempt, json_object_get_string_member(request, "state_message"));
+                trigger(sim, ring, attempt, naming_text(request, attempt));
 }
 
 unsigned pagers_count(const Sim *sim, const char *alert_id, bool only_open) {

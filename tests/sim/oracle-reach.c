@@ -5,10 +5,11 @@
  * The scene of a name that moves judges its votes by itself. */
 
 #include "model/level.h"
+#include "model/path.h"
 #include "oracle.h"
 
 static bool is_private(const Check *check) {
-        return g_str_has_prefix(check->target ?: "", PRIVATE_NETWORK) ||
+        return check_has_path(check) || g_str_has_prefix(check->target ?: "", PRIVATE_NETWORK) ||
                g_strcmp0(check->target, OWN_HOST) == 0;
 }
 

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A DOWN that a service has rejected is retried while its check is down:
+/* A DOWN or a further failure that a service has rejected is retried while its check is down:
  *
  * - A retry has only DOWNs that are true, and goes only to the recipients that have rejected it.
  * - It comes after its pause, unless an edit or a delivery has shown that it may work. It is not overdue.
  * - It never pauses while it is pending, because it would hold back later messages. */
 
 #include "delivery/notices.h"
+#include "model/item-note.h"
 #include "oracle.h"
 
 static bool is_down(const Value *value, const Notice *notice, const NoticeItem *item) {
@@ -14,9 +15,13 @@ static bool is_down(const Value *value, const Notice *notice, const NoticeItem *
         const Incident *incident = value_object(value, RECORD_INCIDENT, item->incident);
         const IncidentAlert *sent = incident ? incident_find_alert(incident, notice->alert_id) : nullptr;
 
-        return item->event == NOTICE_DOWN && status && status->state == CHECK_DOWN &&
-               g_strcmp0(status->incident, item->incident) == 0 && sent && sent->knows && !sent->repeat &&
-               sent->down_at == notice->created;
+        if (!status || status->state != CHECK_DOWN || g_strcmp0(status->incident, item->incident) != 0)
+                return false;
+        if (!sent || !sent->knows || sent->repeat)
+                return false;
+        if (item->event == NOTICE_REMINDER)
+                return item_note_has(item, NOTED_FURTHER_FAILURE) && sent->down_at < notice->created;
+        return item->event == NOTICE_DOWN && sent->down_at == notice->created;
 }
 
 static unsigned count_down(const Value *value, const Notice *notice) {

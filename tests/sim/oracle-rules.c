@@ -9,6 +9,7 @@
 
 #include "alerts/alerts.h"
 #include "core/state.h"
+#include "customers.h"
 #include "delivery/notices.h"
 #include "oracle.h"
 
@@ -116,6 +117,15 @@ static usec_t time_down(const Outage *outage, usec_t now) {
                         outage->since + outage->time_up + outage->ladder_from);
 }
 
+/* No RECOVERED restarts the delay of a customer. */
+static usec_t time_down_for(const Outage *outage, const Alert *alert, usec_t now) {
+        Outage seen = *outage;
+
+        if (alert->customer)
+                seen.ladder_from = 0;
+        return time_down(&seen, now);
+}
+
 /* The first level waits only once in an incident. */
 static usec_t delay_for(const Moment *at, const Pair *pair, const Check *check, const Alert *alert) {
         if (pair->knows || (pair->again && !moment_has_earlier_level(at, check, alert, check)))
@@ -127,14 +137,15 @@ static bool surely_waits(const Moment *at, const Outage *outage, const Pair *pai
                 const Alert *alert) {
         const usec_t delay = delay_for(at, pair, check, alert);
 
-        return delay > 0 && delay_surely_runs(&pair->delay, at, time_down(outage, at->now), delay);
+        return delay > 0 &&
+               delay_surely_runs(&pair->delay, at, time_down_for(outage, alert, at->now), delay);
 }
 
 static bool may_wait(const Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
                 const Check *check, const Alert *alert) {
         const usec_t delay = delay_for(at, pair, check, alert);
 
-        return delay > 0 && delay_may_run(&pair->delay, sim, time_down(outage, at->now), delay);
+        return delay > 0 && delay_may_run(&pair->delay, sim, time_down_for(outage, alert, at->now), delay);
 }
 
 /* surely: an earlier DOWN has arrived. Otherwise any DOWN counts that has had no end. */
@@ -142,7 +153,7 @@ static bool is_told(const Moment *at, const Outage *outage, bool surely) {
         FOREACH (const Pair, pair, outage->pairs) {
                 const Alert *alert = value_object(at->value, RECORD_ALERT, pair->alert_id);
 
-                if (!alert || alert->disabled)
+                if (!alert || alert->disabled || alert->customer)
                         continue;
                 if (pair->knows && !surely)
                         return true;
@@ -156,14 +167,17 @@ static bool is_told(const Moment *at, const Outage *outage, bool surely) {
 
 static bool is_acknowledged(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
                 const Alert *alert, bool surely) {
+        if (alert->customer)
+                return false;
         if ((pair->knows && (surely || !pair->may_forget)) || at->now + at->ahead >= outage->ack_until)
                 return false;
         return moment_has_earlier_level(at, check, alert, check) || is_told(at, outage, surely);
 }
 
-/* The check's next incident, if it began while this one's RECOVERED waited for the alert's hours. */
+/* The check's next incident, if it began while this one's RECOVERED waited for the alert's hours, or was for
+ * a customer. */
 static Outage *find_next(const Sim *sim, const Outage *outage, const Alert *alert) {
-        if (outage->phase != OUTAGE_OVER || alert->hours_for_usec == 0)
+        if (outage->phase != OUTAGE_OVER || (alert->hours_for_usec == 0 && !alert->customer))
                 return NULL;
         FOREACH (Outage, next, sim->oracle->outages)
                 if (next->phase == OUTAGE_DOWN && strcmp(next->check_id, outage->check_id) == 0)
@@ -182,8 +196,9 @@ static usec_t recovery_wait(const Moment *at, const Outage *outage, const Pair *
                 const Alert *alert) {
         if (outage->reopened && (pair->again || (delay_of(check, alert) == 0 && alert->hours_for_usec == 0)))
                 return at->rules->calm;
-        return at->now + at->ahead < outage->ack_until || moment_in_window(at, check, 0) ? at->rules->grace
-                                                                                         : 0;
+        if (at->now + at->ahead < outage->ack_until && !alert->customer)
+                return at->rules->grace;
+        return moment_in_window(at, check, 0) ? at->rules->grace : 0;
 }
 
 static bool has_recovered(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
@@ -240,7 +255,7 @@ static bool needs_reminder(const Moment *at, const Outage *outage, const Pair *p
         if (outage->phase != OUTAGE_DOWN || at->now + at->ahead < outage->ack_until ||
                         moment_in_window(at, check, at->rules->grace))
                 return false;
-        return pair->ack_ended || outage->ack_until > 0 ||
+        return (!alert->customer && (pair->ack_ended || outage->ack_until > 0)) ||
                count_reminders(alert, usec_sub(at->now, first)) >
                                count_reminders(alert, usec_sub(pair->reminded_at, first));
 }
@@ -295,6 +310,9 @@ static const char *against_end(Sim *sim, const Moment *at, const Outage *outage,
 
         if (down && pair->is_down_alone && oracle_is_refused(down, /* for_certain= */ true))
                 return "its DOWN was refused";
+        /* The check has left this customer, so its recovery may be that of another target. */
+        if (event == NOTICE_CLOSED && alert->customer && check && !oracle_applies(at->value, alert, check))
+                return outage->phase == OUTAGE_DOWN ? "the check is still down" : NULL;
         if (event == NOTICE_CLOSED && outage->phase != OUTAGE_OVER)
                 return "the check is still watched";
         if (event == NOTICE_RECOVERED && outage->is_unconfirmed)
@@ -355,11 +373,15 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
 
         if (!alert || alert->disabled)
                 return "the alert is disabled";
+        if (alert->customer && !customers_may_get(item))
+                return "that is no message for a customer";
         objection = sharing_objection(sim, at, alert, item);
         if (objection || item->event == NOTICE_MOVED)
                 return objection;
         if (item->event != NOTICE_ALERT_FAILING && !strstr(item->incident, "-failing-") &&
-                        moment_is_off_duty(at, alert))
+                        moment_is_off_duty_for(at, alert,
+                                        waits_is_end(item->event) ||
+                                                        (outage && outage->phase != OUTAGE_DOWN)))
                 return "the alert is off duty";
         if (item->event == NOTICE_UP && alert->after_usec > 0 && alert->revision == 1)
                 return "the alert has a delay";
@@ -439,7 +461,7 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
                 count_down(sim, outage, pair);
         pair->knows = outage->phase == OUTAGE_DOWN || item->event == NOTICE_DOWN;
         pair->again |= !pair->knows;
-        outage->has_ended |= !pair->knows;
+        outage->has_ended |= !pair->knows && !is_customer_id(alert_id);
         pair->may_be_late = false;
         pair->queued = 0;
         pair->ack_ended = false;
@@ -457,10 +479,11 @@ void outages_replace_down(Sim *sim, const Made *old, const Made *new, const Noti
                 pair->down = new;
 }
 
-static bool has_hours(const Value *value, const Pair *pair) {
+/* An incident does not wait for the RECOVERED of such an alert. */
+static bool is_not_awaited(const Value *value, const Pair *pair) {
         const Alert *alert = value_object(value, RECORD_ALERT, pair->alert_id);
 
-        return alert && alert->hours_for_usec > 0;
+        return is_customer_id(pair->alert_id) || (alert && alert->hours_for_usec > 0);
 }
 
 /* Once no RECOVERED is left to make, an acknowledgement must not hold back the DOWN of the next outage. */
@@ -471,9 +494,10 @@ static bool must_end_acknowledgement(const Value *value, const Outage *outage) {
         FOREACH (const Pair, pair, outage->pairs) {
                 const Alert *alert = value_object(value, RECORD_ALERT, pair->alert_id);
 
-                if ((pair->knows || pair->may_be_late) && !has_hours(value, pair))
+                if ((pair->knows || pair->may_be_late) && !is_not_awaited(value, pair))
                         return false;
-                is_delayed |= alert && delay_of(check, alert) > 0 && oracle_applies(value, alert, check);
+                is_delayed |= alert && !alert->customer && delay_of(check, alert) > 0 &&
+                              oracle_applies(value, alert, check);
         }
         return is_delayed;
 }
@@ -489,12 +513,13 @@ static void count_anew(const Sim *sim, Outage *outage) {
         bool is_sure = sim->skew == 0;
 
         FOREACH (const Pair, pair, outage->pairs)
-                is_sure &= !pair->knows && !pair->may_be_late;
+                is_sure &= is_customer_id(pair->alert_id) || (!pair->knows && !pair->may_be_late);
         if (is_sure)
                 outage->ladder_from += time_down(outage, outage->up_at);
         outage->may_lack_time |= !is_sure;
         FOREACH (Pair, pair, outage->pairs)
-                pair->delay = (Delay){};
+                if (!is_customer_id(pair->alert_id))
+                        pair->delay = (Delay){};
 }
 
 /* An incident continues within the calm time, and for as long as a RECOVERED has not been made for an alert
@@ -506,10 +531,11 @@ static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status,
                            !outage->may_be_planned;
 
         FOREACH (Pair, pair, outage->pairs) {
-                const bool had_hours = has_hours(sim->oracle->newest, pair), has = has_hours(after, pair);
+                const bool was_awaited = !is_not_awaited(sim->oracle->newest, pair);
+                const bool is_awaited = !is_not_awaited(after, pair);
 
-                may_reopen |= (pair->knows || pair->may_be_late) && !(had_hours && has);
-                must_reopen |= pair->knows && !pair->may_forget && !had_hours && !has;
+                may_reopen |= (pair->knows || pair->may_be_late) && (was_awaited || is_awaited);
+                must_reopen |= pair->knows && !pair->may_forget && was_awaited && is_awaited;
                 pair->waited_at = 0;
         }
         if (outage->has_ended)
@@ -743,7 +769,8 @@ static const char *find_due(const Sim *sim, const Moment *at, const Outage *outa
                 const Check *check, const Alert *alert, usec_t boottime) {
         if (alert->disabled || (pair->knows && pair->may_forget))
                 return NULL;
-        if (pair->knows && outage->ack_until > 0 && outage->ack_until != pair->ack_told &&
+        if (pair->knows && !alert->customer && outage->ack_until > 0 &&
+                        outage->ack_until != pair->ack_told &&
                         (alert->hours_for_usec == 0 || outage->phase == OUTAGE_DOWN) &&
                         !sharing_has_unacknowledged(at->value, outage->id, alert->id))
                 return "ACKNOWLEDGED";
@@ -783,7 +810,7 @@ static bool is_postponed(Sim *sim, const Moment *at, const Outage *outage, const
                 return true;
         }
         sim->count.off_duty += moment_is_off_duty(at, alert);
-        return moment_is_off_duty(at, alert);
+        return moment_is_off_duty_for(at, alert, /* is_end= */ outage->phase != OUTAGE_DOWN);
 }
 
 /* A delayed DOWN may wait for another outage that the alert does not know, and RECOVERED for one that it
@@ -939,6 +966,7 @@ char *outages_why_not_reported(Sim *sim) {
                 FOREACH (const Alert, alert, alerts)
                         if (outage->phase == OUTAGE_DOWN && lacks_down(pair_of(outage, alert->id)) &&
                                         !pair_of(outage, alert->id)->waits_for_good &&
+                                        !waits_awaits_turn(sim, alert) &&
                                         oracle_applies(value, alert,
                                                         value_object(value, RECORD_CHECK, outage->check_id)))
                                 return g_strdup_printf("%s is never reported to %s", outage->id, alert->id);

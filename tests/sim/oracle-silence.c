@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "model/path.h"
 #include "oracle.h"
 
 /* For the latest datagram, a vote to become stale, and two rounds. */
@@ -52,9 +53,17 @@ static bool reaches(const Sim *sim, const SimNode *from, const SimNode *to) {
         return from && to && from->up && to->up && !sim->net.cut[from->index][to->index];
 }
 
+static bool lacks_line(Sim *sim, const SimNode *voter, const Check *check) {
+        const Check *line = check_has_path(check) ? value_check(sim->oracle->newest, check->via) : NULL;
+
+        return line && sim->paths[voter->index][target_of(sim, line)].sees != OBSERVATION_OK;
+}
+
 static SimPath find_path(Sim *sim, const SimNode *voter, const Check *check) {
         if (check->type == CHECK_BEAT)
                 return (SimPath){ .sure = false };
+        if (lacks_line(sim, voter, check))
+                return (SimPath){ .sees = OBSERVATION_ABSTAINED, .sure = true };
         if (check->type != CHECK_NODE)
                 return sim->paths[voter->index][target_of(sim, check)];
         if (reaches(sim, sim_find(sim, check->id), voter) &&
@@ -100,6 +109,8 @@ static bool knows_cause(Sim *sim, const Moment *at, const Check *check, const Al
         const Value *value = at->value;
         size_t n = oracle_n_voters(value, check), n_known = 0;
 
+        if (check_has_path(check) && outages_is_known(sim, value_check(value, check->via)->id, alert->id))
+                return true;
         for (size_t i = 0; i < value_n_voters(value); i++) {
                 const char *node_id = value_voter(value, i);
                 const CheckStatus *node = value_object(value, RECORD_STATUS, node_id);
@@ -127,7 +138,7 @@ bool silences_is_told(Sim *sim, const Check *check, const Alert *alert) {
 
 static bool waits_as_later_level(
                 const Moment *at, const SimSilence *silence, const Check *check, const Alert *alert) {
-        return moment_has_earlier_level(at, check, alert, check) &&
+        return (alert->customer || moment_has_earlier_level(at, check, alert, check)) &&
                silence->without <=
                                delay_of(check, alert) * 11 / 10 +
                                                usec_sub(2 * check_interval(check), at->rules->cannot_probe) +

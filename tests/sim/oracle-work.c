@@ -116,6 +116,10 @@ static const Recipient *find_pending(const SimNode *node, const char *notice_id,
         return recipient && recipient->state == DELIVERY_OWED ? recipient : NULL;
 }
 
+static char *request_key(const SimNode *sender, const char *notice_id, const char *recipient) {
+        return g_strjoin(" ", sender->id, notice_id, recipient, nullptr);
+}
+
 static void sends_request(Sim *sim, SimNode *node, const SimNode *to, const char *text) {
         _cleanup_(deliver_params_freep) DeliverParams *params = NULL;
 
@@ -128,8 +132,8 @@ static void sends_request(Sim *sim, SimNode *node, const SimNode *to, const char
                 return;
         if (!node_acts(sim, node))
                 sim_fail(sim, "n%d asks for a delivery without a lease", node->index);
-        g_hash_table_add(sim->oracle->requests,
-                        g_strjoin(" ", to->id, params->notice, params->recipient, NULL));
+        g_hash_table_replace(sim->oracle->requests, request_key(to, params->notice, params->recipient),
+                        g_memdup2(&sim->now, sizeof sim->now));
         (void) deliver_params_free(node->seen.request);
         node->seen.request = TAKE_PTR(params);
         node->seen.request_to = to->index;
@@ -139,13 +143,23 @@ static char *sent_key(const SimNode *node, const char *notice_id, const char *re
         return g_strdup_printf("%d %u %s %s", node->index, node->life, notice_id, recipient);
 }
 
+/* A paused node may read a request after its master has lost the lease and got it back. That master has
+ * noted the attempt as in doubt, and cannot know when the message arrives. */
+bool work_has_given_up(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
+        g_autofree char *key = request_key(node, attempt->notice_id, attempt->recipient);
+        const usec_t *asked_at = g_hash_table_lookup(sim->oracle->requests, key);
+        const SimNode *master = sim_find(sim, consensus_leader(node_consensus(node)));
+
+        return !attempt->is_own && asked_at && master && *asked_at < master->seen.lease_changed_at;
+}
+
 void work_delivered(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
         g_hash_table_add(sim->oracle->sent, sent_key(node, attempt->notice_id, attempt->recipient));
 }
 
 void work_delivers(Sim *sim, const SimNode *node, const CoreEffect *effect) {
         const char *id = effect->deliver.message->notice_id;
-        g_autofree char *request = g_strjoin(" ", node->id, id, effect->deliver.recipient, NULL);
+        g_autofree char *request = request_key(node, id, effect->deliver.recipient);
         g_autofree char *sent = sent_key(node, id, effect->deliver.recipient);
 
         if (strcmp(id, BAD_NAME) == 0)
@@ -184,6 +198,7 @@ void work_lease_changed(Sim *sim, SimNode *node) {
                 sim_fail(sim, "n%d forgets that n%d may have sent a message", node->index,
                                 node->seen.request_to);
         node->seen.request = deliver_params_free(node->seen.request);
+        node->seen.lease_changed_at = sim->now;
         g_clear_pointer(&node->seen.first_of_batch, g_free);
         memset(node->seen.views_due, 0, sizeof node->seen.views_due);
 }

@@ -14,6 +14,7 @@ typedef struct Made {
         bool is_pending;
         bool is_answered; /* a service has accepted or refused it */
         bool is_refused;  /* permanently, for all recipients */
+        bool is_taken;    /* by a service, maybe from another node after that refusal */
         char *alert_id;
         bool is_about_checks;       /* and not only about other alerts */
         uint64_t reported_revision; /* of its alert, when it last caused ALERT FAILING */
@@ -107,7 +108,7 @@ struct Oracle {
 
         /* oracle-work.c */
         GHashTable *sent;     /* "node life notice recipient" that this process has delivered */
-        GHashTable *requests; /* "node notice recipient" that a master asked for */
+        GHashTable *requests; /* "node notice recipient" → usec_t: when a master last asked for it */
 
         /* oracle-notices.c */
         GHashTable *taken; /* "notice recipient" -> Taken */
@@ -188,6 +189,9 @@ void reach_committed(Sim *sim, const Value *before, const Value *after);
 /* oracle-waits.c */
 bool moment_is_off_duty(const Moment *at, const Alert *alert);  /* by every live clock */
 usec_t moment_duty_since(const Moment *at, const Alert *alert); /* 0: off duty, or it has no hours */
+bool moment_is_off_duty_for(const Moment *at, const Alert *alert, bool is_end); /* an end ignores the turn */
+bool waits_awaits_turn(const Sim *sim, const Alert *alert); /* which begins long after the play */
+bool waits_is_end(NoticeEvent event);
 /* On the check's ladder, and on duty. That alert must apply to `also_of` too. */
 bool moment_has_earlier_level(
                 const Moment *at, const Check *check, const Alert *alert, const Check *also_of);

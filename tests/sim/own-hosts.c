@@ -68,6 +68,8 @@ static void judge(Sim *sim, Model *model) {
         const unsigned live = live_nodes(sim, model), broken = sim->targets[0].outsiders;
         const bool has_newcomer = (live & ~broken & ~model->counted) != 0;
 
+        if (model->failed != 0 && (live & broken & model->counted & ~model->failed) != 0)
+                sim->scene->worsened_at = sim->now;
         scene_pass(sim, SETTLE_USEC + (has_newcomer ? 140 * USEC_PER_SEC : 0));
         model->counted |= live & ~broken;
         model->failed &= ~(live & ~broken);

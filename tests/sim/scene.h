@@ -16,7 +16,8 @@ struct Scene {
         char note[DETAIL_MAX_BYTES + 1];      /* of the last NO QUORUM */
         usec_t beat_at;                       /* true time of the job's last beat that must count */
         usec_t returned_at;                   /* when a silent server began to report again; 0: never */
-        usec_t worsened_at;                   /* when a further finding was last news; 0: never */
+        usec_t worsened_at;                   /* when a further failure was last news; 0: never */
+        usec_t start_delay;                   /* that the job states for its timer; 0: it states none */
         const char *findings;                 /* of a server; NULL: it is a job */
 };
 

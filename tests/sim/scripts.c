@@ -5,9 +5,10 @@
 
 #include "oracle.h"
 
-static const Script *const lists[] = { blind_spot_scripts, home_scripts, hurt_scripts, job_scripts,
-        long_scripts, own_host_scripts, recurring_scripts, rejection_scripts, removal_scripts,
-        resolver_scripts, self_watch_scripts, takeover_scripts, unstable_scripts, wait_scripts };
+static const Script *const lists[] = { blind_spot_scripts, gateway_scripts, home_scripts, hurt_scripts,
+        job_scripts, long_scripts, office_scripts, own_host_scripts, recurring_scripts, rejection_scripts,
+        removal_scripts, resolver_scripts, self_watch_scripts, takeover_scripts, unstable_scripts,
+        wait_scripts };
 
 const Script *script_find(const char *name) {
         for (size_t i = 0; i < G_N_ELEMENTS(lists); i++)

@@ -30,10 +30,10 @@ struct Script {
 };
 
 /* Each list ends with an empty row. */
-extern const Script blind_spot_scripts[], home_scripts[], hurt_scripts[], job_scripts[], long_scripts[],
-                own_host_scripts[], recurring_scripts[], rejection_scripts[], removal_scripts[],
-                resolver_scripts[], self_watch_scripts[], takeover_scripts[], unstable_scripts[],
-                wait_scripts[];
+extern const Script blind_spot_scripts[], gateway_scripts[], home_scripts[], hurt_scripts[], job_scripts[],
+                long_scripts[], office_scripts[], own_host_scripts[], recurring_scripts[],
+                rejection_scripts[], removal_scripts[], resolver_scripts[], self_watch_scripts[],
+                takeover_scripts[], unstable_scripts[], wait_scripts[];
 
 const Script *script_find(const char *name); /* NULL: unknown */
 const Script *script_draw(Sim *sim);         /* NULL: this seed has no scene */

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Delays, hours and tags on alerts: the settings that operators choose, and the scenes.
+/* Delays, hours, turns and tags on alerts: the settings that operators choose, and the scenes.
  *
  * The other oracles start from committed states. The scenes know only when the target was down, and what
  * the service has accepted. */
 
 #include <string.h>
 
+#include "findings.h"
+#include "model/level.h"
 #include "oracle.h"
 #include "scene.h"
 #include "scripts.h"
@@ -15,7 +17,35 @@
 #define DELAY_USEC (50 * USEC_PER_SEC) /* of the scenes */
 #define SHORT_USEC (15 * USEC_PER_SEC) /* a restart */
 
+#define TUESDAY_USEC (UINT64_C(1778598000) * USEC_PER_SEC) /* 2026-05-12 15:00 UTC */
+#define MONDAY_USEC (UINT64_C(1779062400) * USEC_PER_SEC)  /* the start of the next week */
+
+usec_t waits_wall_usec = TUESDAY_USEC;
+
 /* ---- settings ---- */
+
+/* No play lasts a week, so one with turns begins in the last minute of a Sunday. */
+void waits_choose_turns(Sim *sim) {
+        sim->has_turns = finding(FOUND_TURNS, sim->seed >= TURN_SEEDS_FIRST && sim->seed <= TURN_SEEDS_LAST);
+        sim->has_waits |= sim->has_turns;
+        waits_wall_usec = TUESDAY_USEC;
+        if (sim->has_turns)
+                waits_wall_usec = MONDAY_USEC + sim_random(sim, 6) * 7 * USEC_PER_DAY -
+                                  (10 + sim_random(sim, 40)) * USEC_PER_SEC;
+}
+
+/* Before the level has risen, a turn is refused. */
+static bool may_have_turn(const Sim *sim) {
+        const Value *newest = sim->oracle->newest;
+
+        return sim->has_turns && (!sim->is_upgraded || (newest && value_level(newest) >= LEVEL_2_1));
+}
+
+static char *some_turn(Sim *sim) {
+        const unsigned n_weeks = sim_chance(sim, 80) ? 2 : 3;
+
+        return g_strdup_printf("%u/%u", 1 + (unsigned) sim_random(sim, n_weeks), n_weeks);
+}
 
 static unsigned some_delay(Sim *sim) {
         return 1 + (unsigned) sim_random(sim, sim_chance(sim, 80) ? 15 : 45);
@@ -57,9 +87,10 @@ void waits_furnish_alert(Sim *sim, Alert *alert) {
                 return;
         if (sim_chance(sim, 50))
                 alert->after_usec = some_delay(sim) * USEC_PER_SEC;
-        if (sim_chance(sim, 30)) {
+        if (sim_chance(sim, sim->has_turns ? 80 : 30)) {
                 alert->hours = some_hours(sim);
                 alert->hours_for_usec = some_hours_for(sim) * USEC_PER_SEC;
+                alert->turn = may_have_turn(sim) ? some_turn(sim) : NULL;
         }
         if (sim_chance(sim, alert->is_default ? 10 : 80) && (sim->faults || all_members_run(sim)))
                 alert->tags = g_strsplit(sim_chance(sim, 70) ? "rack" : "cloud,rack", ",", -1);
@@ -72,6 +103,13 @@ static char *some_edit(Sim *sim, bool of_check) {
 
         if (which < 2)
                 return g_strdup_printf("{\"after\":\"%us\"}", removes ? 0 : some_delay(sim));
+        if (which == 2 && may_have_turn(sim)) {
+                g_autofree char *turn = some_turn(sim);
+
+                return g_strdup_printf("{\"hours\":\"%s\",\"hours_for\":\"%us\",\"turn\":\"%s\"}",
+                                removes ? "" : hours, removes ? 0 : some_hours_for(sim),
+                                removes ? "" : turn);
+        }
         if (which == 2)
                 return g_strdup_printf("{\"hours\":\"%s\",\"hours_for\":\"%us\"}", removes ? "" : hours,
                                 removes ? 0 : some_hours_for(sim));

@@ -109,8 +109,8 @@ def run_jobs(host, names, program):
 def fail_unheard(host, names):
     """Afterwards, it is as if the five minutes of the retries were over."""
     run_jobs(host, names, "false")
-    host.sh("systemctl stop 'quptime-beat-retry-*'; touch -d -6min /run/quptime-beat/results/*")
-    assert len(host.sh("ls /run/quptime-beat/results").split()) == len(names)
+    host.sh("systemctl stop 'quptime-beat-retry-*'; touch -d -6min /var/lib/quptime-beat/results/*")
+    assert len(host.sh("ls /var/lib/quptime-beat/results").split()) == len(names)
 
 
 def succeed(node, host, names):

@@ -15,7 +15,7 @@ import harness  # noqa: E402
 from builds import compiler_of  # noqa: E402
 
 COMPILER = shlex.join(compiler_of(harness.BUILD))
-ENVIRONMENT = {name: value for name, value in os.environ.items() if name not in ("CC", "CC_LD")}
+ENVIRONMENT = {name: value for name, value in os.environ.items() if name not in ("CC", "CC_LD", "CI")}
 
 
 def run(*command, **variables):

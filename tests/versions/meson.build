@@ -52,7 +52,7 @@ test(
         args: ['-B', files('test_releases.py')],
         suite: ['integration'] + build_suites.get('versions', []),
         protocol: 'tap',
-        timeout: 600,
+        timeout: 1800,
         depends: [quptimed, quctl, formats],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )

@@ -20,6 +20,8 @@ PROMISED = (
     r"( *(?:- )?\w+:)(?: |$)",  # YAML
     r"(sha256:)[0-9a-f]{64}$",
 )
+# The columns that this release appends to the heading of a command. All others keep their place.
+APPENDED = {"quctl report": r"(?m)(  +RESPONSE|,response_ms)$"}
 # A terminal may shorten these in a table, but a pipe may not.
 LONG_VALUES = {"ID": r"[0-9a-f-]{36}", "TIME": r"\d{4}-\d\d-\d\dT[\d:]{8}Z", "KEY": r"sha256:[0-9a-f]{64}"}
 
@@ -58,7 +60,8 @@ def shape(text):
 def differences(recorded, today):
     now = outputs(today)
     for command, text in outputs(recorded).items():
-        rest = shape(now[command])
+        appended = APPENDED.get(" ".join(command.split()[:2]))
+        rest = shape(re.sub(appended, "", now[command]) if appended else now[command])
         for part in filter(None, shape(text)):
             if part not in rest:  # which consumes all parts up to this one
                 yield f"{command}: {part!r} is missing or has moved:\n{now[command]}"

@@ -20,6 +20,7 @@ from subscriber import Subscriber, entries, watch
 from test_alertmanager import PROGRAM as ALERTMANAGER, Alertmanager
 from test_feed import fail_together, have_incident, recover, restart_at
 from test_http import HTTP, get, served
+from test_sessions import DATA, SIGN_OUT, Site
 from test_shared_incidents import states
 from tour import FINDINGS, add_failed_server_and_job, output, stored_level, stored_record
 
@@ -233,6 +234,7 @@ def requests_for_a_fault(node, target, pager):
         return all(re.search(rf"DOWN {name}\b", text) for name in FAULT)
 
     wait_for("all are up", lambda: set(states(node).values()) == {"up"}, 40)
+    node.quctl("check", "wait", *FAULT)  # without a pass since the restart, the outage may have begun earlier
     pager.requests.clear()
     target.status = 503
     wait_for("each check is named", names_all, 40)
@@ -324,6 +326,31 @@ def test_the_level_waits_for_the_last_node():
         await_rise(*cluster.nodes)
         await_all_nodes(cluster)
         assert not any("new features wait" in doctor(node) for node in cluster.nodes)
+
+
+def test_a_login_keeps_its_votes_and_its_new_settings_wait():
+    with cluster_of(LAST) as cluster, contextlib.ExitStack() as stack:
+        site, (master, *others) = Site(stack, gives_token=True), cluster.nodes
+        portal = ["https://photos.example.test/", "--login-url", "https://auth.example.test/", *DATA, *SIGN_OUT,
+                  "--resolver", "127.0.0.1:1"]
+        new = {"header": [*site.options, "--token-header", "X-Sid"], "portal": portal}
+        master.quctl("check", "add", "http", "api", *site.options, "--interval", "2s",
+                     "--nodes", ",".join(node.name for node in cluster.nodes))
+        for node in others:
+            restart(node, THIS)
+        await_all_nodes(cluster)
+        site.break_everywhere(404, "")
+        cluster.all_see("api", "down")
+        site.repair()
+        cluster.all_see("api", "up", seconds=90)
+        for name, settings in new.items():
+            refused = others[0].quctl("check", "add", "http", name, *settings, check=False)
+            assert refused.returncode != 0 and "upgraded" in refused.stderr, refused.stderr
+
+        restart(master, THIS)
+        await_rise(*cluster.nodes)
+        for name, settings in new.items():
+            others[0].quctl("check", "add", "http", name, *settings)
 
 
 def test_the_level_rises_when_the_last_node_is_removed():

@@ -20,11 +20,15 @@ ADVICE = "see docs/development/compatibility.md"
 DROPPED = re.compile(r"\S*/corrected ")
 # The upgrade notes have these defaults, which have changed on purpose, such as "check/grace default=".
 CHANGED_DEFAULTS = ()
+# These lists have at most one entry for each page of the cluster. The planner allows a 17th page only from level 13,
+# as /cluster/pages/most-pages shows. Delete this when LEVEL_MIN is 13.
+LISTS_OF_PAGES = re.compile(r"(?m)(?<=/pages )(list|strings) max=256$")
 
 
 def formats():
     """Today's lines, and those of the last release."""
-    now = subprocess.run([FORMATS], check=True, capture_output=True, text=True).stdout.splitlines()
+    printed = subprocess.run([FORMATS], check=True, capture_output=True, text=True).stdout
+    now = LISTS_OF_PAGES.sub(r"\1 max=16", printed).splitlines()
     released = (HERE / "formats.txt").read_text().splitlines()
     assert now and released
     return [[line for line in lines if not line.startswith(CHANGED_DEFAULTS)] for lines in (now, released)]

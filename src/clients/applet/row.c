@@ -9,6 +9,7 @@
 #include "display/incident.h"
 #include "display/words.h"
 #include "model/node-check.h"
+#include "model/path.h"
 
 #define FINDINGS_SHOWN 4
 
@@ -158,7 +159,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->unstable_since_usec = unstable_since;
         row->unstable_until_usec = check->unstable_until;
         row->worse_usec = check->worse_at;
-        row->has_dependencies = check->check.depends_on && *check->check.depends_on;
+        row->has_dependencies = check_has_dependencies(&check->check);
         row->is_hidden = is_hidden;
 
         if (!changed && !moved)

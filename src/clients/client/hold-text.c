@@ -132,6 +132,8 @@ char *ladder_step_text(const LadderStep *step, usec_t now_realtime) {
                 g_string_append(text, " at once");
         if (text_is_set(step->hours))
                 g_string_append_printf(text, ", from \"%s\" for %s", step->hours, span);
+        if (text_is_set(step->turn))
+                g_string_append_printf(text, " in turn %s", step->turn);
         if (text_is_set(step->undelivered))
                 g_string_append_printf(text, ": DOWN of %s is not delivered (%s)", sent, step->undelivered);
         else if (step->sent_at > 0)

@@ -39,6 +39,10 @@ static char *scope_text(const Alert *alert) {
                 g_string_append_printf(text, ", after %s", after);
         if (text_is_set(alert->hours))
                 g_string_append_printf(text, ", from %s for %s", alert->hours, length);
+        if (text_is_set(alert->turn))
+                g_string_append_printf(text, " in turn %s", alert->turn);
+        if (alert->customer)
+                g_string_append(text, ", for a customer");
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
@@ -52,6 +56,58 @@ static void add_failure(Line *line, const AlertInfo *info) {
 
 static void add_failed_test(Line *line, const AlertInfo *info) {
         line_printf(line, COLOR_NOTICE, "its last test failed: %s", info->failed_test->answer ?: "");
+}
+
+/* "Mon 2027-01-04 08:00 CET", in the zone of the user */
+static char *period_time_text(usec_t realtime_usec) {
+        g_autoptr(GDateTime) time =
+                        g_date_time_new_from_unix_local((int64_t) (realtime_usec / USEC_PER_SEC));
+
+        return time ? g_date_time_format(time, "%a %F %R %Z") : g_strdup("-");
+}
+
+/* label: of the first line */
+static void add_periods(GPtrArray *lines, const char *label, const AlertInfo *info) {
+        FOREACH (const AlertPeriod, period, info->periods) {
+                g_autofree char *from = period_time_text(period->from);
+                g_autofree char *until = period_time_text(period->until);
+
+                line_printf(lines_add_labelled(lines, label), period->active ? COLOR_GOOD : COLOR_NONE,
+                                "%s to %s%s", from, until, period->active ? " (now)" : "");
+                label = "";
+        }
+}
+
+void alert_print_periods(const Context *context, const AlertInfo *info) {
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        add_periods(lines, "periods", info);
+        print_wrapped(lines, wanted_width(context));
+}
+
+static int compare_next_periods(const void *p, const void *q) {
+        const AlertPeriod *a = (*(const AlertInfo *const *) p)->periods->pdata[0];
+        const AlertPeriod *b = (*(const AlertInfo *const *) q)->periods->pdata[0];
+
+        return (a->from > b->from) - (a->from < b->from);
+}
+
+/* The alerts that take turns, in the order in which they do. */
+static void print_turns(const Context *context, const GPtrArray *alerts) {
+        g_autoptr(GPtrArray) in_turns = g_ptr_array_new(), lines = lines_new();
+
+        FOREACH (AlertInfo, info, alerts)
+                if (text_is_set(info->alert.turn) && list_length(info->periods) > 0)
+                        g_ptr_array_add(in_turns, info);
+        if (in_turns->len == 0)
+                return;
+
+        g_ptr_array_sort(in_turns, compare_next_periods);
+        (void) lines_add(lines);
+        line_add(lines_add(lines), COLOR_HEADER, "TURNS");
+        FOREACH (const AlertInfo, info, in_turns)
+                add_periods(lines, info->alert.name, info);
+        print_wrapped(lines, wanted_width(context));
 }
 
 void alerts_list_for_people(const Context *context, const GPtrArray *alerts) {
@@ -76,6 +132,7 @@ void alerts_list_for_people(const Context *context, const GPtrArray *alerts) {
                 }
         }
         table_print(table, &style, stdout);
+        print_turns(context, alerts);
         print_wrapped(failures, wanted_width(context));
 }
 
@@ -98,6 +155,7 @@ static void print_alert(const Context *context, const AlertInfo *info, const GPt
                                 alert->disabled ? "disabled" : "enabled");
         line_add(lines_add_labelled(lines, "to"), COLOR_NONE, recipient);
         line_add(lines_add_labelled(lines, "for"), COLOR_NONE, scope);
+        add_periods(lines, "periods", info);
         line_printf(lines_add_labelled(lines, "pending"), COLOR_NONE, "%u", (unsigned) info->pending);
         (void) lines_add(lines);
         line_add(lines_add(lines), COLOR_HEADER, "SETTINGS");

@@ -8,10 +8,12 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "config/spelling.h"
+#include "ctl/alert-view.h"
 #include "ctl/beat-token.h"
 #include "ctl/call.h"
 #include "ctl/confirm.h"
 #include "ctl/fields.h"
+#include "ctl/id-prefix.h"
 #include "ctl/output.h"
 
 void change_name_option(const Verb *verb, const Arguments *arguments, ClientError *error) {
@@ -55,7 +57,9 @@ void change_clear_companions(GString *json, const Verb *verb, const Arguments *a
         static const char *const pairs[][2] = { { "hours", "hours-for" }, { "oauth-url", "oauth-client" },
                 { "oauth-url", "oauth-scope" }, { "oauth-url", "oauth-param" },
                 { "oauth-url", "oauth-secret" }, { "login-url", "login-data" },
-                { "login-url", "login-token" } };
+                { "login-url", "login-token" }, { "login-url", "token-header" },
+                { "oauth-url", "token-header" } };
+        const Flag *cleared = NULL;
 
         for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
                 const Flag *first = flag_find(verb->flags, pairs[i][0], 0),
@@ -63,8 +67,9 @@ void change_clear_companions(GString *json, const Verb *verb, const Arguments *a
 
                 if (!is_built_in(verb, first) || !is_built_in(verb, other) ||
                                 g_strcmp0(arguments_text(arguments, first->name), "") != 0 ||
-                                arguments_given(arguments, other->name))
+                                arguments_given(arguments, other->name) || other == cleared)
                         continue;
+                cleared = other;
                 if (other->type == FLAG_LIST)
                         append_list(json, other->field, NULL);
                 else
@@ -135,6 +140,34 @@ static GString *begin_addition(const Verb *verb, const Arguments *arguments, con
         return json;
 }
 
+/* Whether the user has given this option of an alert's own field. */
+static bool is_given(const Context *context, const Arguments *arguments, const char *name) {
+        const Verb *verb = context->verb;
+
+        return g_str_equal(verb->type->name, alert_type.name) &&
+               is_built_in(verb, flag_find(verb->flags, name, 0)) && arguments_given(arguments, name);
+}
+
+/* NULL: it is not known. The caller frees the alert. */
+static AlertInfo *read_alert(Context *context, const char *id_or_name) {
+        g_autoptr(GPtrArray) alerts = daemon_list_quietly(context, "ListAlerts");
+
+        return alerts ? alert_info_copy(row_find(alerts, &alert_info_type, id_or_name)) : NULL;
+}
+
+/* Only the dates show which week a turn means. A pipe keeps its released lines, unless there is a turn. */
+static void confirm_periods(Context *context, const Arguments *arguments, const char *id_or_name) {
+        const bool changes_periods = is_given(context, arguments, "hours") ||
+                                     is_given(context, arguments, "hours-for") ||
+                                     is_given(context, arguments, "turn");
+        _cleanup_(alert_info_freep) AlertInfo *info = NULL;
+
+        if (changes_periods && wants_text(context))
+                info = read_alert(context, id_or_name);
+        if (info && (is_for_people(context) || text_is_set(info->alert.turn)))
+                alert_print_periods(context, info);
+}
+
 ExitStatus change_add(Context *context, const Arguments *arguments) {
         const Verb *verb = context->verb;
         g_autofree char *zone = zone_for_new_alert(context, arguments);
@@ -161,6 +194,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
         if (zone)
                 confirm_phrase(context, "its messages show times in %s; --time-zone sets another zone",
                                 zone);
+        confirm_periods(context, arguments, answer->id);
         if (context->new_token)
                 return beat_token_print(context, arguments, answer, answer->id);
         return status;
@@ -188,12 +222,27 @@ static bool changes_anything(const Flag *flags, const Arguments *arguments) {
         return beat_token_is_wanted(flags, arguments);
 }
 
-void change_begin_edited_fields(GString *json, const Verb *verb, const Arguments *arguments) {
+/* The turn is a companion of the hours too. But a master at LEVEL_MIN refuses even an empty turn. */
+static void clear_turn(GString *json, Context *context, const Arguments *arguments) {
+        _cleanup_(alert_info_freep) AlertInfo *stored = NULL;
+
+        if (!is_given(context, arguments, "hours") || text_is_set(arguments_text(arguments, "hours")) ||
+                        is_given(context, arguments, "turn"))
+                return;
+        stored = read_alert(context, arguments_word(arguments, 0));
+        if (stored && text_is_set(stored->alert.turn))
+                append_field(json, "turn", "");
+}
+
+void change_begin_edited_fields(GString *json, Context *context, const Arguments *arguments) {
+        const Verb *verb = context->verb;
+
         append_name(json, "fields");
         g_string_append_c(json, '{');
         if (arguments_bool(arguments, FLAG_RELOAD_PRESET))
                 append_field(json, "type", verb->kind);
         change_clear_companions(json, verb, arguments);
+        clear_turn(json, context, arguments);
 }
 
 ExitStatus change_edit(Context *context, const Arguments *arguments) {
@@ -215,11 +264,12 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         g_string_append_c(json, '{');
         if (context->verb->args)
                 append_field(json, "id_or_name", id_or_name);
-        change_begin_edited_fields(json, context->verb, arguments);
+        change_begin_edited_fields(json, context, arguments);
         status = change_call(context, json, arguments, &answer);
         if (status != STATUS_DONE)
                 return status;
         print_done(context, answer, id_or_name);
+        confirm_periods(context, arguments, arguments_text(arguments, "name") ?: id_or_name);
         if (context->new_token)
                 return beat_token_print(
                                 context, arguments, answer, arguments_text(arguments, "name") ?: id_or_name);

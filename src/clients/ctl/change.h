@@ -26,6 +26,6 @@ void change_append_new(GString *json, const Verb *verb, const Arguments *argumen
 /* For an edit: appends the fields that an emptied option takes with it. */
 void change_clear_companions(GString *json, const Verb *verb, const Arguments *arguments);
 /* Opens the member "fields" of an edit, with what the options imply. append_fields() adds the rest. */
-void change_begin_edited_fields(GString *json, const Verb *verb, const Arguments *arguments);
+void change_begin_edited_fields(GString *json, Context *context, const Arguments *arguments);
 /* Replaces the field name in the daemon's error with the name of the option. */
 void change_name_option(const Verb *verb, const Arguments *arguments, ClientError *error);

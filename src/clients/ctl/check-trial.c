@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
+#include "ctl/careful-change.h"
 #include "ctl/change.h"
 #include "ctl/document.h"
 #include "ctl/fields.h"
@@ -119,7 +120,7 @@ ExitStatus check_add(Context *context, const Arguments *arguments) {
 ExitStatus check_edit(Context *context, const Arguments *arguments) {
         if (arguments_bool(arguments, FLAG_DRY_RUN))
                 return dry_run(context, arguments);
-        return change_edit(context, arguments);
+        return careful_edit(context, arguments);
 }
 
 ExitStatus check_try_and_add(Context *context, const Arguments *arguments) {

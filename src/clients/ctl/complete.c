@@ -258,6 +258,8 @@ static void offer_value(Completion *c, const Flag *flag, size_t n_kept) {
                 offer_choices(c, n_kept, "last", " ");
         else if (g_strcmp0(flag->value, "CHECK,…") == 0)
                 offer_objects(c, "ListChecks", n_kept, /* in_list= */ true);
+        else if (g_strcmp0(flag->value, "CHECK") == 0)
+                offer_objects(c, "ListChecks", n_kept, /* in_list= */ false);
         else if (flag->bits & FLAG_ALERTS)
                 offer_objects(c, "ListAlerts", n_kept, /* in_list= */ true);
         else if (flag->bits & FLAG_NODES)

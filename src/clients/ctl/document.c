@@ -16,6 +16,7 @@
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "model/path.h"
 #include "model/remedy.h"
 #include "model/warning-fields.h"
 #include "wire/codec.h"
@@ -253,13 +254,9 @@ void differences_propose(const Context *context, const GPtrArray *differences) {
                 show_one(context, row, verb_of(row), color);
 }
 
-static bool is_about_incidents(const DocumentWarning *warning) {
-        return g_strcmp0(warning->field, WARNING_FIELD_INCIDENTS) == 0;
-}
-
-const char *warnings_find_stranded(const GPtrArray *warnings) {
+const char *warnings_find_grave(const GPtrArray *warnings) {
         FOREACH (const DocumentWarning, warning, warnings)
-                if (is_about_incidents(warning))
+                if (warning_field_is_grave(warning->field))
                         return warning->text;
         return NULL;
 }
@@ -270,7 +267,8 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
         for (unsigned i = 0; i < warnings->len; i++) {
                 const DocumentWarning *row = g_ptr_array_index(warnings, i);
                 /* a position in that file */
-                const bool has_path = label && text_is_set(row->field) && !is_about_incidents(row);
+                const bool has_path =
+                                label && text_is_set(row->field) && !warning_field_is_grave(row->field);
                 const Diagnostic warning = { .line = (unsigned) row->line,
                         .column = (unsigned) row->column,
                         .field = has_path ? row->field : NULL,
@@ -327,7 +325,8 @@ void warnings_show_of_growth(Context *context) {
         if (draft_get_document(context, &document) != STATUS_DONE)
                 return;
         FOREACH (const Check, check, document->checks)
-                if (check_means_several_hosts(check, document->peers) && n++ == 0)
+                if (check_means_several_hosts(check, document->peers) &&
+                                !checks_name_path(document->checks, check) && n++ == 0)
                         example = check->name;
         if (n > 0)
                 warn("Each node now probes its own host for %u %s %s. Choose the node with \"quctl check "

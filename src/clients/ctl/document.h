@@ -45,8 +45,8 @@ void differences_show(const Context *context, const GPtrArray *differences);
 /* "add check …": before a question, or with a refusal. */
 void differences_propose(const Context *context, const GPtrArray *differences);
 void warnings_show(const GPtrArray *warnings, const char *label);
-/* The text about open incidents that the change would leave without an end, or NULL. */
-const char *warnings_find_stranded(const GPtrArray *warnings);
+/* The text of the first warning that is worth a question, or NULL: model/warning-fields.h. */
+const char *warnings_find_grave(const GPtrArray *warnings);
 /* Shows the warnings about the change that the verb has made, if any. */
 void warnings_show_of_change(Context *context);
 /* Instead of that, all but the list of what the page's tags publish. */

@@ -16,6 +16,13 @@ static const Flag dry_run_flag = {
         .help = "Probe once on each node and save nothing; a POST is really sent",
 };
 
+static const Flag check_yes_flag = {
+        .name = FLAG_YES,
+        .letter = 'y',
+        .type = FLAG_BOOL,
+        .help = "Do not ask if a pipeline will undo the edit",
+};
+
 static const Flag alert_edit_flags[] = {
         { .name = FLAG_RELOAD_PRESET,
                 .type = FLAG_BOOL,
@@ -153,6 +160,8 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
                 g_array_append_vals(flags, &dry_run_flag, 1);
         else if (type == &check_type)
                 add_interval_of_job(flags);
+        if (!kind && type == &check_type)
+                g_array_append_vals(flags, &check_yes_flag, 1);
         if (!kind && object_field(type, "preset"))
                 g_array_append_vals(flags, alert_edit_flags, G_N_ELEMENTS(alert_edit_flags));
         return (const Flag *) g_array_free(flags, /* free_segment= */ FALSE);

@@ -8,7 +8,7 @@
 #include "model/field.h"
 
 #define FLAG_DRY_RUN "dry-run"             /* of "check add", "check edit" and the next two */
-#define FLAG_YES "yes"                     /* of "alert edit" and "alert remove" */
+#define FLAG_YES "yes"                     /* of "check edit", "alert edit" and "alert remove" */
 
 #define ALERT_CHANGE_FLAGS \
         { .name = FLAG_YES, .letter = 'y', .type = FLAG_BOOL, \

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
-        'alert-change.c',
         'alert-view.c',
         'applying-alerts.c',
         'ask.c',
@@ -10,6 +9,7 @@ room_sources = files(
         'beat-job.c',
         'beat-token.c',
         'call.c',
+        'careful-change.c',
         'change.c',
         'check-list.c',
         'check-trial.c',

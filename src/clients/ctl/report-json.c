@@ -56,7 +56,19 @@ static void append_bars(GString *json, const ReportRow *row) {
         g_string_append_c(json, ']');
 }
 
-void report_row_append_json(GString *json, const ReportRow *row, bool with_bars) {
+void report_append_milliseconds(GString *text, usec_t usec) {
+        g_string_append_printf(text, "%" PRIu64 ".%03" PRIu64, usec / USEC_PER_MSEC, usec % USEC_PER_MSEC);
+}
+
+static void append_mean(GString *json, usec_t mean) {
+        append_name(json, "response_ms");
+        if (mean > 0)
+                report_append_milliseconds(json, mean);
+        else
+                g_string_append(json, "null");
+}
+
+void report_row_append_json(GString *json, const ReportRow *row, ReportExtra extra) {
         g_string_append_c(json, '{');
         append_field(json, "name", row->name ?: "");
         append_field(json, "id", row->id ?: "");
@@ -75,7 +87,9 @@ void report_row_append_json(GString *json, const ReportRow *row, bool with_bars)
         g_string_append_printf(json, ",\"at_least\":%s", row->at_least ? "true" : "false");
         g_string_append_printf(json, ",\"unstable\":%" PRIu64, row->unstable);
         append_days(json, row->days);
-        if (with_bars)
+        if (extra == REPORT_WITH_BARS)
                 append_bars(json, row);
+        else if (extra == REPORT_WITH_MEAN)
+                append_mean(json, row->mean_response);
         g_string_append_c(json, '}');
 }

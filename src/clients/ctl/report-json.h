@@ -5,4 +5,7 @@
 
 #include "api/history.h"
 
-void report_row_append_json(GString *json, const ReportRow *row, bool with_bars);
+typedef enum ReportExtra { REPORT_PLAIN, REPORT_WITH_BARS, REPORT_WITH_MEAN } ReportExtra;
+
+void report_row_append_json(GString *json, const ReportRow *row, ReportExtra extra);
+void report_append_milliseconds(GString *text, usec_t usec); /* "182.413" */

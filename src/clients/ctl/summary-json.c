@@ -89,7 +89,7 @@ static void append_check(GString *json, const CheckInfo *check, const SummarySty
         const usec_t now = reading->at;
         const bool is_slow = check_is(check, CHECK_DOWN) && outage_kind(check) == OUTAGE_SLOW;
         static const char *const keys[] = { "id", "name", "type", "beat_source", "late_since", "target",
-                "tags", "holds", "detail", NULL };
+                "tags", "owner", "holds", "detail", NULL };
         const ReportRow *report =
                         style->reports ? g_hash_table_lookup(style->reports, check->check.id) : NULL;
 

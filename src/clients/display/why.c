@@ -147,7 +147,23 @@ static void add_voters_note(Page *page) {
                 line_add(add_label(page, "hint"), COLOR_DIM,
                                 "the nodes in --nodes always probe; with verified TLS, all nodes try");
         if (page->e->down_needs_all)
-                line_add(add_label(page, "voters"), COLOR_NONE, UNREACHED_NOTE);
+                line_add(add_label(page, "voters"), COLOR_NONE,
+                                explained_votes_unreached_note(page->e->votes));
+}
+
+static void add_login(Page *page, const ExplainedVote *vote) {
+        g_autofree char *wait = text_age(vote->next_login_in);
+        Line *line = add_label(page, "login");
+
+        if (page->e->votes->len > 1)
+                line_printf(line, COLOR_NONE, "%s: ", vote->name);
+        line_add(line, COLOR_NONE,
+                        vote->failed_step == LOGIN_STEP_LOGIN ? "the login has failed"
+                                                              : "the request after the login has failed");
+        if (vote->next_login_in < USEC_PER_SEC)
+                line_add(line, COLOR_NONE, "; the next probe logs in again");
+        else
+                line_printf(line, COLOR_NONE, "; the next login is in %s", wait);
 }
 
 static void add_stability(Page *page) {
@@ -292,6 +308,9 @@ static void add_head(Page *page) {
         if (g_strcmp0(e->state, "down") == 0)
                 why_add_incident(page->lines, e, page->style);
         add_voters_note(page);
+        FOREACH (const ExplainedVote, vote, e->votes)
+                if (vote->counts && vote->failed_step != LOGIN_STEP_NONE)
+                        add_login(page, vote);
         add_stability(page);
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)

@@ -22,6 +22,7 @@ static const unsigned statuses[] = {
         [TOKEN_NO_QUORUM] = 503,
         [TOKEN_UNKNOWN_OUTCOME] = 503,
         [TOKEN_NOT_UP] = 503,
+        [TOKEN_UNAVAILABLE] = 503,
 };
 G_STATIC_ASSERT(G_N_ELEMENTS(statuses) == _TOKEN_OUTCOME_MAX);
 

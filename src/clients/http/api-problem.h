@@ -10,7 +10,6 @@
 /* The codes that are no TokenOutcome, because the daemon never sees such a request. */
 #define API_CODE_BAD_REQUEST "bad-request"
 #define API_CODE_NO_ROUTE "no-route"
-#define API_CODE_UNAVAILABLE "unavailable"
 #define API_CODE_UNENCRYPTED "unencrypted"
 
 typedef struct ApiProblem {

@@ -11,6 +11,7 @@
 #include "wire/json-writer.h"
 
 #define BEARER "Bearer "
+#define UTF8_MARK "\xef\xbb\xbf"
 #define TOKEN_MAX_BYTES 256
 #define QUOTED_PARAMETER_MAX_BYTES 32 /* shorter than a token */
 #define NO_TEXT "must be UTF-8, without NUL or a Unicode noncharacter."
@@ -158,7 +159,11 @@ static int take_body(const char *body, size_t size, char **ret, ApiProblem *rete
         if (!fits_bus(body, size))
                 return api_problem_set_outcome(
                                 reterr, TOKEN_INVALID, /* field= */ NULL, "The body " NO_TEXT);
-        *ret = g_strndup(body, size);
+        /* RFC 8259, section 8.1, lets a reader ignore it. */
+        if (size >= strlen(UTF8_MARK) && memcmp(body, UTF8_MARK, strlen(UTF8_MARK)) == 0)
+                *ret = g_strndup(body + strlen(UTF8_MARK), size - strlen(UTF8_MARK));
+        else
+                *ret = g_strndup(body, size);
         return 0;
 }
 

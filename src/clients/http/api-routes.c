@@ -13,7 +13,7 @@ const ApiRoute api_routes[] = {
         { "GET", "checks", API_NAMED, "ReadChecks", NULL, "Check", "getCheck",
                         "Read the settings of a check, without its secrets" },
         { "PUT", "checks", API_NAMED, "PutCheck", "Check", "Check", "putCheck",
-                        "Add a check, or replace all its settings" },
+                        "Add a check, or replace the settings that a token can set" },
         { "DELETE", "checks", API_NAMED, "RemoveCheck", NULL, NULL, "deleteCheck", "Remove a check" },
         { "GET", "maintenance", API_LIST, "ReadWindows", NULL, "WindowList", "listWindows",
                         "List the owner's maintenance windows" },

@@ -13,9 +13,13 @@
 #include "http/openapi.h"
 
 #define CONTENT_TYPE_JSON "application/json"
+#define CHALLENGE "Bearer realm=\"quptime\"" /* RFC 6750, section 3 */
+#define CHALLENGE_WRONG CHALLENGE ", error=\"invalid_token\""
 
-/* A wait holds its call for minutes. The other calls must never queue behind waits. */
-#define WAITS_MAX (API_CALLS_MAX * 3 / 4)
+/* A wait holds its call for minutes, and the other calls must never queue behind waits. The daemon admits
+ * fewer than this, so a further one gets its refusal at once. */
+#define WAIT_CALLS_MAX (WAITS_MAX - WAITS_RESERVED + 2)
+static_assert(WAIT_CALLS_MAX < API_CALLS_MAX);
 /* The daemon ends a wait by itself, and the pool ends each request first. So these only free the call. */
 #define WAIT_TIMEOUT_SEC ((unsigned) (API_WAIT_MAX_USEC / USEC_PER_SEC) + REQUEST_PHASE_SEC)
 #define CALL_TIMEOUT_SEC REQUEST_PHASE_SEC
@@ -58,17 +62,19 @@ static void respond(Request *request, unsigned status, const char *content_type,
 }
 
 static void refuse(Request *request, const ApiProblem *problem) {
+        const bool has_token = request_header(request, "Authorization") != nullptr;
+
         if (problem->status == SOUP_STATUS_UNAUTHORIZED)
-                request_set_header(request, "WWW-Authenticate", "Bearer");
+                request_set_header(request, "WWW-Authenticate", has_token ? CHALLENGE_WRONG : CHALLENGE);
         if (problem->allow)
                 request_set_header(request, "Allow", problem->allow);
         respond(request, problem->status, CONTENT_TYPE_PROBLEM, api_problem_json(problem));
 }
 
-static void respond_unavailable(Request *request, const char *code, const char *detail) {
+static void respond_unavailable(Request *request, TokenOutcome outcome, const char *detail) {
         _cleanup_(api_problem_done) ApiProblem problem = {};
 
-        (void) api_problem_set(&problem, SOUP_STATUS_SERVICE_UNAVAILABLE, code, detail);
+        (void) api_problem_set_outcome(&problem, outcome, /* field= */ nullptr, detail);
         request_set_header(request, "Retry-After", "1");
         refuse(request, &problem);
 }
@@ -117,7 +123,7 @@ static bool has_room(const HttpApi *api, const ApiCall *call) {
 
         FOREACH (const ApiCall, other, api->calls)
                 n_waits += other->is_wait;
-        return api->calls->len < API_CALLS_MAX && (!call->is_wait || n_waits < WAITS_MAX);
+        return api->calls->len < API_CALLS_MAX && (!call->is_wait || n_waits < WAIT_CALLS_MAX);
 }
 
 static void start_calls(HttpApi *api);
@@ -130,7 +136,7 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
         if (request && !error && answer->reply)
                 pass_reply(request, answer->reply);
         else if (request) /* The text of the error is for a user of this host. */
-                respond_unavailable(request, token_outcome_to_string(TOKEN_UNKNOWN_OUTCOME),
+                respond_unavailable(request, TOKEN_UNKNOWN_OUTCOME,
                                 "The daemon of this node did not answer. Try again, or try another node.");
         (void) g_ptr_array_remove_fast(api->calls, call);
         start_calls(api);
@@ -252,7 +258,7 @@ static void on_serve(void *userdata, Request *request) {
 
         client_loop_connect(api->loop);
         if (!client_loop_client(api->loop))
-                return respond_unavailable(request, API_CODE_UNAVAILABLE,
+                return respond_unavailable(request, TOKEN_UNAVAILABLE,
                                 "The daemon of this node is not running. Try again, or try another node.");
         queue_call(api, request, &parsed);
 }

@@ -7,12 +7,12 @@
 
 #include "api/acknowledge.h"
 #include "api/methods.h"
-#include "api/wait.h"
 #include "base/limits.h"
 #include "http/api-problem.h"
 #include "http/api-routes.h"
 #include "model/info.h"
 #include "model/maintenance.h"
+#include "model/wait.h"
 
 #define NAMES(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
@@ -64,6 +64,7 @@ static const char *const meanings[_TOKEN_OUTCOME_MAX] = {
         [TOKEN_NO_QUORUM] = "The node has no quorum, or was stalled. Nothing was changed.",
         [TOKEN_UNKNOWN_OUTCOME] = "The call got no answer. A change may have been applied.",
         [TOKEN_NOT_UP] = "The wait has timed out. The member checks lists the failing checks.",
+        [TOKEN_UNAVAILABLE] = "The node cannot take the call, or the nodes cannot judge the checks.",
 };
 
 /* ---- JSON ---- */

@@ -13,7 +13,7 @@
 
 /* A call that is repeated on demand. */
 typedef struct Refresh {
-        bool running;
+        bool running;      /* also while the call of a page waits for its turn */
         usec_t ended_usec; /* 0: it is due */
         GQueue waiting;    /* of Request */
 } Refresh;
@@ -31,15 +31,24 @@ typedef struct PageCopy {
         unsigned timer;    /* for the next refresh without a visitor, or 0 */
 } PageCopy;
 
+/* A page that asks for the root of a host. */
+typedef struct Root {
+        char *name;
+        char *host; /* as of host_of(); may be NULL */
+        int port;
+} Root;
+
 struct HttpPages {
         ClientLoop *loop;
         Refresh refresh;  /* of the names */
         char **names;     /* NULL: the daemon has never answered */
-        GPtrArray *roots; /* of Page: those that ask for the root of a host */
+        GPtrArray *roots; /* of Root */
         uint64_t config_version, notes_version;
         uint64_t asked_version,
                         listed_version; /* config_version when the names were asked for, and of `roots` */
         GHashTable *copies;             /* name -> PageCopy */
+        GQueue queued;                  /* of PageCopy: their calls wait for their turn */
+        unsigned n_calls;               /* of GetPage() */
 };
 
 static usec_t now_usec(void) {
@@ -117,12 +126,34 @@ static const char *copy_etag(PageCopy *copy, const PageFile *file) {
 
 static void on_page(void *userdata, const ClientError *error, const Answer *answer);
 
-static void copy_refresh(PageCopy *copy) {
-        g_autofree char *arguments = client_arguments("name", copy->name, NULL);
+static PageCopy *take_next_queued(HttpPages *pages) {
+        for (GList *link = pages->queued.head; link; link = link->next) {
+                PageCopy *copy = link->data;
 
-        copy->is_outdated = false;
+                if (copy->refresh.waiting.head) {
+                        g_queue_delete_link(&pages->queued, link);
+                        return copy;
+                }
+        }
+        return g_queue_pop_head(&pages->queued);
+}
+
+static void call_queued(HttpPages *pages) {
+        while (pages->queued.head && pages->n_calls < HTTP_PAGE_CALLS_MAX) {
+                PageCopy *copy = take_next_queued(pages);
+                g_autofree char *arguments = client_arguments("name", copy->name, NULL);
+
+                copy->is_outdated = false;
+                pages->n_calls++;
+                refresh_begin(&copy->refresh, pages->loop, "GetPage", arguments, on_page, copy);
+        }
+}
+
+static void copy_refresh(PageCopy *copy) {
         g_clear_handle_id(&copy->timer, g_source_remove);
-        refresh_begin(&copy->refresh, copy->pages->loop, "GetPage", arguments, on_page, copy);
+        copy->refresh.running = true;
+        g_queue_push_tail(&copy->pages->queued, copy);
+        call_queued(copy->pages);
 }
 
 static gboolean on_unvisited(void *userdata) {
@@ -148,6 +179,7 @@ static void copy_discard(PageCopy *copy) {
 static void on_page(void *userdata, const ClientError *error, const Answer *answer) {
         PageCopy *copy = userdata;
 
+        copy->pages->n_calls--;
         /* Only once, or constant changes would keep the visitors waiting. */
         copy->is_repeat = copy->is_outdated && !copy->is_repeat;
         if (copy->is_repeat) {
@@ -170,9 +202,40 @@ static void on_page(void *userdata, const ClientError *error, const Answer *answ
         refresh_end(&copy->refresh, copy->pages);
         if (copy->is_outdated)
                 copy_discard(copy);
+        call_queued(copy->pages);
 }
 
 /* ---- the names ---- */
+
+/* "https://Status.example.org./" gives "status.example.org". NULL: it is no URL. *ret_port: -1 for none */
+static char *host_of(const char *url, int *ret_port) {
+        g_autofree char *host = NULL;
+        char *ascii;
+
+        if (!g_uri_split_network(
+                            url, G_URI_FLAGS_NONE, /* scheme= */ NULL, &host, ret_port, /* error= */ NULL))
+                return NULL;
+        ascii = g_hostname_to_ascii(host);
+        if (ascii && g_str_has_suffix(ascii, "."))
+                ascii[strlen(ascii) - 1] = '\0';
+        return ascii;
+}
+
+static Root *root_new(const Page *page) {
+        Root *root = g_new0(Root, 1);
+
+        root->name = g_strdup(page->name);
+        root->host = host_of(page->url, &root->port);
+        return root;
+}
+
+static void root_free(void *p) {
+        Root *root = p;
+
+        g_free(root->name);
+        g_free(root->host);
+        g_free(root);
+}
 
 static gboolean is_unused(void *name, void *value, void *userdata) {
         const PageCopy *copy = value;
@@ -190,8 +253,7 @@ static void on_names(void *userdata, const ClientError *error, const Answer *ans
                 FOREACH (const Page, page, answer->pages) {
                         g_strv_builder_add(names, page->name ?: "");
                         if (page_is_at_root(page))
-                                g_ptr_array_add(pages->roots,
-                                                page_copy(&(Page){ .name = page->name, .url = page->url }));
+                                g_ptr_array_add(pages->roots, root_new(page));
                 }
                 pages->listed_version = pages->asked_version;
                 g_strfreev(pages->names);
@@ -220,39 +282,23 @@ void http_pages_changed(HttpPages *pages) {
 
 /* ---- pages at the root of a host ---- */
 
-/* "https://Status.example.org./" gives "status.example.org". NULL: it is no URL. *ret_port: -1 for none */
-static char *host_of(const char *url, int *ret_port) {
-        g_autofree char *host = NULL;
-        char *ascii;
-
-        if (!g_uri_split_network(
-                            url, G_URI_FLAGS_NONE, /* scheme= */ NULL, &host, ret_port, /* error= */ NULL))
-                return NULL;
-        ascii = g_hostname_to_ascii(host);
-        if (ascii && g_str_has_suffix(ascii, "."))
-                ascii[strlen(ascii) - 1] = '\0';
-        return ascii;
-}
-
 /* The name of the page at the root of the request's host, or NULL. Proxies may drop or add the port, so
  * a missing one matches any. But a page with the same port comes first. X-Forwarded-Host and Forwarded
  * do not count: many proxies pass on what a visitor has put there. */
 static const char *find_root(const HttpPages *pages, const Request *request) {
         g_autofree char *url = g_strconcat("http://", request_header(request, "Host"), NULL);
-        int port, own_port;
+        int port;
         g_autofree char *host = host_of(url, &port);
         const char *similar = NULL;
 
-        FOREACH (const Page, page, pages->roots) {
-                g_autofree char *own = host_of(page->url, &own_port);
-
-                if (!host || !own || g_ascii_strcasecmp(host, own) != 0 ||
-                                !strv_has(pages->names, page->name))
+        FOREACH (const Root, root, pages->roots) {
+                if (!host || !root->host || g_ascii_strcasecmp(host, root->host) != 0 ||
+                                !strv_has(pages->names, root->name))
                         continue;
-                if (port == own_port)
-                        return page->name;
-                if (!similar && (port < 0 || own_port < 0))
-                        similar = page->name;
+                if (port == root->port)
+                        return root->name;
+                if (!similar && (port < 0 || root->port < 0))
+                        similar = root->name;
         }
         return similar;
 }
@@ -365,7 +411,7 @@ HttpPages *http_pages_new(ClientLoop *loop) {
         HttpPages *pages = g_new0(HttpPages, 1);
 
         pages->loop = loop;
-        pages->roots = g_ptr_array_new_with_free_func(page_free_item);
+        pages->roots = g_ptr_array_new_with_free_func(root_free);
         pages->copies = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, copy_free);
         return pages;
 }
@@ -376,6 +422,7 @@ HttpPages *http_pages_free(HttpPages *pages) {
 
         if (client_loop_client(pages->loop))
                 client_forget(client_loop_client(pages->loop), pages);
+        g_queue_clear(&pages->queued);
         g_hash_table_unref(pages->copies);
         g_strfreev(pages->names);
         g_ptr_array_unref(pages->roots);

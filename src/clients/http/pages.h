@@ -11,6 +11,10 @@
 #include "client/main-loop.h"
 #include "http/request.h"
 
+/* The pages that are read at a time. Beats need the other calls that the daemon allows this client. Further
+ * pages wait, and those with a visitor go first. */
+#define HTTP_PAGE_CALLS_MAX 16
+
 typedef struct HttpPages HttpPages;
 
 HttpPages *http_pages_new(ClientLoop *loop);  /* loop: borrowed */

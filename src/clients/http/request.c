@@ -53,6 +53,7 @@ struct Request {
         size_t body_size;
         GString *start;
         GBytes *response;
+        SoupMessageHeaders *early_headers; /* of the response; NULL unless "100 Continue" comes first */
 };
 
 struct RequestPool {
@@ -416,6 +417,20 @@ static void on_head(SoupServerMessage *message, void *userdata) {
                 drop(request, SOUP_STATUS_REQUEST_ENTITY_TOO_LARGE, TOO_LARGE_TEXT);
 }
 
+static void copy_header(const char *name, const char *value, void *to) {
+        soup_message_headers_replace(to, name, value);
+}
+
+/* libsoup sends the headers that the response has so far with "100 Continue", and then clears them. */
+static void on_continued(SoupServerMessage *message, void *userdata) {
+        Request *request = userdata;
+
+        request->early_headers =
+                        request->early_headers ?: soup_message_headers_new(SOUP_MESSAGE_HEADERS_RESPONSE);
+        soup_message_headers_foreach(soup_server_message_get_response_headers(message), copy_header,
+                        request->early_headers);
+}
+
 static void on_begin(SoupServer *soup, SoupServerMessage *message, const char *path, GHashTable *query,
                 void *userdata) {
         RequestPool *pool = userdata;
@@ -430,6 +445,9 @@ static void on_serve(SoupServer *soup, SoupServerMessage *message, const char *p
         RequestPool *pool = userdata;
         Request *request = request_of(message);
 
+        if (request->early_headers)
+                soup_message_headers_foreach(request->early_headers, copy_header,
+                                soup_server_message_get_response_headers(message));
         if (request->phase != PHASE_DROPPED)
                 pool->handler->serve(pool->userdata, request);
 }
@@ -444,6 +462,7 @@ static void on_started(SoupServer *soup, SoupServerMessage *message, void *userd
         request_set_header(request, "X-Content-Type-Options", "nosniff");
         (void) g_signal_connect_after(message, "got-headers", G_CALLBACK(on_head), request);
         (void) g_signal_connect(message, "got-chunk", G_CALLBACK(on_chunk), request);
+        (void) g_signal_connect(message, "wrote-informational", G_CALLBACK(on_continued), request);
 }
 
 static void request_free(Request *request) {
@@ -465,6 +484,7 @@ static void request_free(Request *request) {
         g_free(request->query);
         g_clear_pointer(&request->parameters, g_hash_table_unref);
         g_clear_pointer(&request->response, g_bytes_unref);
+        g_clear_pointer(&request->early_headers, soup_message_headers_unref);
         g_free(request);
 }
 

@@ -13,7 +13,7 @@
 #include "tui/hold-dialog.h"
 #include "tui/node-dialog.h"
 #include "tui/object-dialog.h"
-#include "tui/open-incidents.h"
+#include "tui/grave-warning.h"
 #include "tui/popup.h"
 #include "tui/why-view.h"
 #include "wire/codec.h"
@@ -199,7 +199,7 @@ static void ask_to_remove(void *request_consumed, const ClientError *error, cons
         Request *request = request_consumed;
         g_autofree char *title = g_strdup_printf("Remove the %s", nouns[request->tab]);
         g_autofree char *question = g_strdup_printf("%s %s?", title, request->name);
-        g_autofree char *incidents = open_incidents_sentence(preview);
+        g_autofree char *incidents = grave_warning_sentence(preview);
         g_autofree char *text = g_strjoin("\n", request->warning, incidents, NULL);
         ActionContext *context = request->context;
 
@@ -216,7 +216,7 @@ static void remove_row(ActionContext *context, Tab tab, const void *row) {
         request->warning = removal_warning(tab, row);
         if (tab != TAB_ALERTS)
                 return ask_to_remove(request, /* error= */ NULL, /* preview= */ NULL);
-        open_incidents_begin_request(json, "RemoveAlert", request->id);
+        grave_warning_begin_request(json, "RemoveAlert", request->id);
         g_string_append(json, "}}");
         client_ask(context->client, "PreviewWarnings", json->str, ask_to_remove, request);
 }

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "client/hold-text.h"
 #include "display/cells.h"
 #include "display/history-text.h"
 #include "display/text.h"
@@ -345,6 +346,31 @@ static char *endpoint_cell(const AlertInfo *alert, usec_t now_realtime, Style *r
                         alert->endpoint);
 }
 
+static const AlertPeriod *next_period(const AlertInfo *alert) {
+        return list_length(alert->periods) > 0 ? alert->periods->pdata[0] : NULL;
+}
+
+/* "on", "off", or for an alert with hours "until 18:00" and "from 2027-01-11 08:00" */
+static char *on_cell(const AlertInfo *alert, usec_t now_realtime, Style *ret_style) {
+        const AlertPeriod *period = next_period(alert);
+        g_autofree char *time = NULL;
+
+        *ret_style = alert->alert.disabled || (period && !period->active) ? STYLE_DIM : STYLE_GOOD;
+        if (!period)
+                return g_strdup(alert->alert.disabled ? "off" : "on");
+        time = local_time_text(period->active ? period->until : period->from, now_realtime);
+        return g_strconcat(period->active ? "until " : "from ", time, NULL);
+}
+
+/* From when the alert sends. 0: it does now. */
+static usec_t sends_from(const AlertInfo *alert) {
+        const AlertPeriod *period = next_period(alert);
+
+        if (alert->alert.disabled)
+                return USEC_INFINITY;
+        return period && !period->active ? period->from : 0;
+}
+
 static char *alert_cell(const void *row, size_t column, usec_t now_realtime, Style *ret_style) {
         const AlertInfo *alert = row;
 
@@ -354,12 +380,11 @@ static char *alert_cell(const void *row, size_t column, usec_t now_realtime, Sty
         case ALERT_NAME:
                 return g_strdup(alert->alert.name);
         case ALERT_TYPE:
-                return g_strdup(alert->alert.type_name);
+                return g_strconcat(alert->alert.type_name, alert->alert.customer ? " (customer)" : "", NULL);
         case ALERT_DEFAULT:
                 return g_strdup(alert->alert.is_default ? "yes" : "-");
         case ALERT_ON:
-                *ret_style = alert->alert.disabled ? STYLE_DIM : STYLE_GOOD;
-                return g_strdup(alert->alert.disabled ? "off" : "on");
+                return on_cell(alert, now_realtime, ret_style);
         case ALERT_CUSTOM:
                 return g_strdup(custom_text(&alert->alert));
         case ALERT_PENDING:
@@ -383,7 +408,7 @@ static int alert_compare(const void *a, const void *b, size_t column) {
         case ALERT_DEFAULT:
                 return compare_numbers(!x->alert.is_default, !y->alert.is_default);
         case ALERT_ON:
-                return compare_numbers(x->alert.disabled, y->alert.disabled);
+                return compare_numbers(sends_from(x), sends_from(y));
         case ALERT_CUSTOM:
                 return compare_text(custom_text(&x->alert), custom_text(&y->alert));
         case ALERT_PENDING:
@@ -396,14 +421,15 @@ static int alert_compare(const void *a, const void *b, size_t column) {
 static size_t alert_texts(const void *row, const char **ret, size_t max) {
         const AlertInfo *alert = row;
 
-        assert(max >= 5);
+        assert(max >= 6);
 
         ret[0] = alert->alert.name;
         ret[1] = alert->alert.type_name;
         ret[2] = alert->endpoint;
         ret[3] = alert->alert.is_default ? "default" : "";
         ret[4] = alert->alert.disabled ? "off" : "on";
-        return 5;
+        ret[5] = alert->alert.customer ? "customer" : "";
+        return 6;
 }
 
 static const ListModel alert_model = {

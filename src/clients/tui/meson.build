@@ -19,7 +19,7 @@ room_sources = files(
         'node-dialog.c',
         'object-dialog.c',
         'object-form.c',
-        'open-incidents.c',
+        'grave-warning.c',
         'past-lines.c',
         'popup.c',
         'recent-hours.c',

@@ -6,7 +6,7 @@
 
 #include "base/secret.h"
 #include "display/trial-lines.h"
-#include "tui/open-incidents.h"
+#include "tui/grave-warning.h"
 #include "tui/popup.h"
 #include "tui/view.h"
 #include "wire/codec.h"
@@ -93,27 +93,28 @@ static void on_confirmed(bool yes, void *dialog) {
 /* The edit itself reports what has made the preview fail. */
 static void on_previewed(
                 ActionContext *context, FormDialog *dialog, const char *error, const Answer *answer) {
-        g_autofree char *incidents = open_incidents_sentence(answer);
+        g_autofree char *warning = grave_warning_sentence(answer);
 
         if (!dialog)
                 context->report(context->userdata, /* is_good= */ false, "Nothing was saved.");
-        else if (incidents)
-                dialogs_push(context->dialogs, question_new("Open incidents", incidents, "Save anyway?",
+        else if (warning)
+                dialogs_push(context->dialogs, question_new("Warning", warning, "Save anyway?",
                                 on_confirmed, dialog, /* free_userdata= */ NULL));
         else
                 store(dialog);
 }
 
-/* Only the settings of a preset can lead to other incidents. */
-static bool may_leave_incidents(const ObjectDialog *self) {
-        return self->row && self->table && self->table->preset->per_incident;
+/* Only the settings of a preset can lead to other incidents, and only an owner undoes an edit. */
+static bool may_have_grave_warning(const ObjectDialog *self) {
+        return self->row &&
+               ((self->table && self->table->preset->per_incident) || *row_string(self, self->row, "owner"));
 }
 
 static void preview_edit(ObjectDialog *self) {
         GString *text = g_string_sized_new(ARGUMENTS_BYTES);
         _cleanup_(secret_freep) char *json = NULL;
 
-        open_incidents_begin_request(text, self->methods->edit, row_string(self, self->row, "id"));
+        grave_warning_begin_request(text, self->methods->edit, row_string(self, self->row, "id"));
         g_string_append_printf(text, ",\"fields\":{\"revision\":%" G_GUINT64_FORMAT,
                         row_revision(self, self->row));
         object_form_append(self->base.form, self->type, /* is_new= */ false, text);
@@ -150,7 +151,7 @@ static void save(FormDialog *dialog) {
                 return;
         }
 
-        if (may_leave_incidents(self))
+        if (may_have_grave_warning(self))
                 preview_edit(self);
         else
                 store(dialog);

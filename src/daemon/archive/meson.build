@@ -16,6 +16,7 @@ room_sources = files(
         'repair.c',
         'requests.c',
         'response-block.c',
+        'response-means.c',
         'response-poll.c',
         'response-query.c',
         'response-table.c',

@@ -8,6 +8,7 @@
 #include "api/answer.h"
 #include "archive/entry-table.h"
 #include "archive/listing.h"
+#include "archive/response-means.h"
 #include "archive/rows.h"
 #include "base/text.h"
 #include "base/zone.h"
@@ -38,6 +39,7 @@ typedef struct Query {
         GPtrArray *rows; /* of the check at the cursor, and then at the next cursor; may be NULL */
         /* from the thread */
         Answer *answer;
+        GPtrArray *sums;     /* for HistoryFilter.means, or NULL */
         const char *unknown; /* with -ENOENT */
 } Query;
 
@@ -61,6 +63,7 @@ static Query *query_free(Query *query) {
         g_free(query->cursor.check_id);
         g_clear_pointer(&query->rows, g_ptr_array_unref);
         (void) answer_free(query->answer);
+        g_clear_pointer(&query->sums, g_ptr_array_unref);
         g_free(query);
         return NULL;
 }
@@ -308,6 +311,11 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
                         .until = part.history.until * USEC_PER_SEC,
                         .complete = history_reader_cluster(part.reader)->complete,
         });
+        if (query->filter->means && !query->lists_incidents)
+                r = response_means_read(db, part.answer, &query->sums);
+        if (r < 0)
+                return r;
+
         query->answer = TAKE_PTR(part.answer);
         return 0;
 }
@@ -332,7 +340,10 @@ static void on_done(void *userdata, int r) {
                 FOREACH (ReportRow, row, query->answer->report)
                         row->removed = !value_find(
                                         archive_local(query->archive)->value, RECORD_CHECK, row->id);
-        if (r >= 0)
+        if (r >= 0 && query->sums)
+                response_means_answer(
+                                query->archive, TAKE_PTR(query->answer), TAKE_PTR(query->sums), query->call);
+        else if (r >= 0)
                 call_answer_results(query->call, TAKE_PTR(query->answer));
         else if (r == -ENOENT && query->unknown) {
                 g_autofree char *fact = g_strdup_printf(UNKNOWN_SUBJECT_FORMAT, query->unknown);

@@ -215,3 +215,88 @@ int response_table_read(HistoryDb *db, const char *check_id, const ResponseRange
         *ret = g_steal_pointer(&times);
         return 0;
 }
+
+/* ---- sums of many checks ---- */
+
+typedef struct SubjectTotal {
+        int64_t subject;
+        ResponseTime *total;
+} SubjectTotal;
+
+static int compare_totals(const void *a, const void *b) {
+        const SubjectTotal *x = a, *y = b;
+
+        return (x->subject > y->subject) - (x->subject < y->subject);
+}
+
+/* totals: of SubjectTotal, sorted by subject, so that each block is read once. */
+static int sum_period(HistoryDb *db, int64_t period, const GArray *totals) {
+        ResponseBlock block = {};
+        int64_t number = -1;
+
+        for (unsigned i = 0; i < totals->len; i++) {
+                const SubjectTotal *next = &g_array_index(totals, SubjectTotal, i);
+                const ResponseTime *time = &block.of[(uint64_t) next->subject % RESPONSE_BLOCK_SUBJECTS];
+
+                if (next->subject / RESPONSE_BLOCK_SUBJECTS != number) {
+                        int r;
+
+                        number = next->subject / RESPONSE_BLOCK_SUBJECTS;
+                        block = (ResponseBlock){};
+                        r = read_block(db, period, number, &block);
+                        if (r < 0)
+                                return r;
+                }
+                if (time->count > 0)
+                        response_time_merge(next->total, time);
+        }
+        return 0;
+}
+
+static int sum_saved(HistoryDb *db, usec_t from, usec_t to, const GArray *totals) {
+        const usec_t days_from = (from + USEC_PER_DAY - 1) / USEC_PER_DAY * USEC_PER_DAY;
+        const usec_t days_to = to - to % USEC_PER_DAY;
+        _cleanup_(history_rows_releasep) HistoryRows *rows = nullptr;
+        int r;
+
+        r = history_db_select(db, &rows,
+                        "SELECT id, length, start FROM period WHERE start >= ? AND start < ?", "ii", from,
+                        to);
+        while (r >= 0 && (r = history_rows_next(rows)) > 0) {
+                const bool is_day = (usec_t) sqlite3_column_int64(rows, 1) == daily.length;
+                const usec_t start = (usec_t) sqlite3_column_int64(rows, 2);
+                const bool is_in_whole_day = start >= days_from && start < days_to;
+
+                if (is_day == is_in_whole_day)
+                        r = sum_period(db, sqlite3_column_int64(rows, 0), totals);
+        }
+        return r;
+}
+
+static void sum_unsaved(HistoryDb *db, const char *check_id, usec_t from, usec_t to, ResponseTime *total) {
+        ResponseTime unsaved[UNSAVED_HOURS_MAX];
+        const size_t n = unsaved_times_get(db->unsaved, check_id, unsaved);
+
+        for (size_t i = 0; i < n; i++)
+                if (unsaved[i].start >= from && unsaved[i].start < to)
+                        response_time_merge(total, &unsaved[i]);
+}
+
+int response_table_sum(HistoryDb *db, char *const *check_ids, usec_t from, usec_t to, ResponseTime *totals) {
+        g_autoptr(GArray) saved = g_array_new(FALSE, FALSE, sizeof(SubjectTotal));
+        const usec_t first_hour = from - from % USEC_PER_HOUR;
+
+        for (size_t i = 0; check_ids && check_ids[i]; i++) {
+                SubjectTotal one = { .total = &totals[i] };
+                const int r = history_db_run(db, &one.subject, "SELECT id FROM subject WHERE check_id = ?",
+                                "s", check_ids[i]);
+
+                if (r < 0)
+                        return r;
+                if (r > 0)
+                        g_array_append_val(saved, one);
+                sum_unsaved(db, check_ids[i], first_hour, to, &totals[i]);
+        }
+        g_array_sort(saved, compare_totals);
+        return sum_saved(db, first_hour, to, saved);
+}

@@ -19,3 +19,9 @@ int response_table_save(HistoryDb *db, usec_t spared);
 /* *ret: of ResponseTime, which it frees: the hours or days that overlap the range, oldest first, including
  * what is not saved yet. range->to must be set. An unknown ID has none. */
 int response_table_read(HistoryDb *db, const char *check_id, const ResponseRange *range, GPtrArray **ret);
+
+/* Adds the times of each check from `from` to `to` to its element of totals, including what is not saved
+ * yet. A UTC day counts only if it is wholly inside, and the hours count for the rest, while they are kept.
+ * So the report of March in Berlin has 1 to 30 March as days, and 22 hours of the 31st. It lacks only the
+ * last hour of 28 February in UTC, which has expired, and takes nothing from another month. */
+int response_table_sum(HistoryDb *db, char *const *check_ids, usec_t from, usec_t to, ResponseTime *totals);

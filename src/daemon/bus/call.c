@@ -19,6 +19,7 @@
 #include "bus/token-reply.h"
 #include "config/diagnostic.h"
 #include "config/merge.h"
+#include "loop/timer.h"
 
 struct BusCall {
         Connection *connection;
@@ -34,6 +35,11 @@ struct BusCall {
         char *token_id;
         usec_t deadline;
         uint64_t number;
+
+        /* of bus_call_refresh() */
+        Request held;
+        usec_t began;
+        bus_refreshed_t *refreshed;
 };
 
 static int on_caller_gone(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
@@ -96,6 +102,37 @@ int bus_call_new(Connection *connection, sd_bus_message *message, const Method *
         if (method->action && !(method->flags & METHOD_UNLOGGED))
                 call->audit = audit_new(connection, message, method->name);
         *ret = call;
+        return 0;
+}
+
+static void on_refreshed(void *userdata, const ManagerAnswer *answer) {
+        BusCall *call = userdata;
+        /* The request borrows from it. */
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *message = sd_bus_message_ref(call->message);
+        BusCall last = *call;
+
+        call->answered = true;
+        (void) bus_call_free(call); /* first, because the request may need its place */
+        last.held.message = message;
+        last.refreshed(&last.held, last.began, answer->outcome == CHANGE_DONE);
+}
+
+int bus_call_refresh(
+                const Request *request, usec_t patience, bus_refreshed_t *refreshed, sd_bus_error *reterr) {
+        BusCall *call;
+        int r;
+
+        assert(!request->dictionary);
+
+        r = bus_call_new(request->connection, request->message, request->method, &call, reterr);
+        if (r < 0)
+                return r;
+        call->number = request->call;
+        call->held = *request;
+        call->began = now_boottime();
+        call->refreshed = refreshed;
+        manager_ask(request->manager, &(Question){ .kind = ASK_REFRESH, .patience = patience }, on_refreshed,
+                        call);
         return 0;
 }
 
@@ -167,13 +204,17 @@ BusCall *bus_call_free(BusCall *call) {
         return NULL;
 }
 
-unsigned bus_calls_of_token(const Bus *bus, const char *token_id, const Method *method) {
-        unsigned n = 0;
+CallCounts bus_calls_count(const Bus *bus, const Method *method, const char *token_id) {
+        CallCounts counts = {};
 
         FOREACH (const Connection, connection, bus->connections)
-                FOREACH (const BusCall, call, connection->calls)
-                        n += call->method == method && g_strcmp0(call->token_id, token_id) == 0;
-        return n;
+                FOREACH (const BusCall, call, connection->calls) {
+                        if (call->method != method)
+                                continue;
+                        counts.all++;
+                        counts.of_token += token_id && g_strcmp0(call->token_id, token_id) == 0;
+                }
+        return counts;
 }
 
 void bus_call_cancel(Connection *connection, const char *sender, uint64_t number) {
@@ -217,6 +258,8 @@ static DocumentChange *new_difference(const Difference *difference) {
         change->to = g_strdup(difference->to);
         change->dropped_notifications = difference->n_dropped;
         change->hash = difference_hash(difference);
+        change->unused_tokens = g_strdupv(difference->unused_tokens);
+        change->unused_pages = g_strdupv(difference->unused_pages);
         return change;
 }
 

@@ -7,6 +7,7 @@
 #include "api/acknowledge.h"
 
 #include <assert.h>
+#include <json-glib/json-glib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -107,8 +108,25 @@ static int read_fields(const ChangeArguments *a, const char *json, Change **ret,
         return 0;
 }
 
+/* A master of LEVEL_MIN takes the revision of a window only beside the fields, and not among them. */
+static void lift_revision(Change *change) {
+        _cleanup_(maintenance_freep) Maintenance *window = maintenance_new();
+        g_autoptr(JsonNode) fields = json_from_string(change->body, /* error= */ nullptr);
+
+        (void) codec_update(&maintenance_type, change->body, strlen(change->body), window,
+                        /* ret_named= */ nullptr, /* reterr_text= */ nullptr);
+        change->base_revision = window->revision;
+        json_object_remove_member(json_node_get_object(fields), "revision");
+        g_free(change->body);
+        change->body = json_to_string(fields, /* pretty= */ false);
+}
+
 int read_edit(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
-        return read_fields(arguments, arguments->json, ret, reterr);
+        const int r = read_fields(arguments, arguments->json, ret, reterr);
+
+        if (r >= 0 && arguments->type == &maintenance_type)
+                lift_revision(*ret);
+        return r;
 }
 
 int read_enable(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {

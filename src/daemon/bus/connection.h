@@ -14,7 +14,8 @@ typedef struct Bus Bus;
 /* The caller of the method within a CallWithToken(). */
 typedef struct TokenCaller {
         const ApiToken *token;
-        usec_t deadline; /* CLOCK_BOOTTIME */
+        usec_t began;    /* CLOCK_BOOTTIME, like the next */
+        usec_t deadline;
         uint64_t number; /* for CancelCall(); 0: none */
 } TokenCaller;
 

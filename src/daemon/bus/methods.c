@@ -363,7 +363,7 @@ static int add_window(const Request *request, sd_bus_error *reterr) {
 
 /* Other checks or another start would publish the stored text on other pages, or for other days. */
 static bool edit_publishes(const Request *request) {
-        static const char *const private[] = { "name", "duration", "reason", NULL };
+        static const char *const private[] = { "name", "duration", "reason", "revision", NULL };
         const Maintenance *stored = value_listed(snapshot_value(request->connection->bus->snapshot),
                         &document_lists[DOCUMENT_WINDOWS], request->id);
         _cleanup_(maintenance_freep) Maintenance *window = maintenance_new();
@@ -470,10 +470,20 @@ static int preview_change(const Request *request, sd_bus_error *reterr) {
 /* The manager reads the dictionary again. Only here does an error get its field. */
 static int add_token(const Request *request, sd_bus_error *reterr) {
         _cleanup_(token_request_freep) TokenRequest *wanted = NULL;
+        const Field *duration = object_field(&token_request_type, "duration");
+        bool named[FIELDS_MAX];
         int r;
 
         r = read_dictionary(request, &token_request_type, (void **) &wanted, reterr);
-        return r < 0 ? r : call_manager(request, reterr);
+        if (r < 0)
+                return r;
+        /* A script that computes its duration wrongly must not get a token without an end. */
+        if (codec_update(&token_request_type, request->dictionary->str, request->dictionary->len, wanted,
+                            named, /* reterr_text= */ NULL) >= 0 &&
+                        named[duration - token_request_type.fields] && wanted->duration == 0)
+                return bus_error_of_field(request->connection->bus, reterr, duration->name,
+                                "must be longer than 0; leave it out for a token without an end");
+        return call_manager(request, reterr);
 }
 
 static int get_path(const Request *request, sd_bus_error *reterr) {
@@ -533,8 +543,15 @@ static int run_verb(const Request *request, sd_bus_error *reterr) {
         return r <= 0 ? r : verb_find(method)->run(request, reterr);
 }
 
+static void continue_with_token(const Request *request, usec_t began, bool is_current) {
+        const int r = token_call_continue(request, began, is_current, run_verb);
+
+        if (r < 0)
+                (void) sd_bus_reply_method_errno(request->message, r, /* e= */ nullptr);
+}
+
 static int call_with_token(const Request *request, sd_bus_error *reterr) {
-        return token_call(request, run_verb);
+        return token_call(request, continue_with_token);
 }
 
 static int cancel_call(const Request *request, sd_bus_error *reterr) {

@@ -228,6 +228,7 @@ void *show_alert(Bus *bus, const void *object) {
         info->answer = g_strdup(state->failure.answer);
         info->failed_test = failed_test_copy(manager_alert_failed_test(bus->manager, alert->id));
         info->retry_at = state->failure.retry_at;
+        info->periods = snapshot_periods_of(bus->snapshot, alert);
         if (info->failing_since > 0)
                 info->reason = answer_reason(alert, info->answer, state->failure.reason);
         if (info->failed_test) {
@@ -239,6 +240,8 @@ void *show_alert(Bus *bus, const void *object) {
         digest = with_text(with_time(0, info->failing_since), info->answer);
         digest = with_time(digest, info->failed_test ? info->failed_test->at : 0);
         digest = with_time(digest, info->retry_at);
+        FOREACH (const AlertPeriod, period, info->periods)
+                digest = with_time(with_time(digest, period->from), period->active);
         for (char **node = info->lacking; *node; node++)
                 digest = with_text(digest, *node);
         health_record(bus->health, RECORD_ALERT, alert->id, digest);

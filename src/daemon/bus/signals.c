@@ -54,8 +54,8 @@ void bus_signal_health(Bus *bus, RecordKind kind, const char *id) {
 static char *alert_summary(const Alert *alert) {
         g_autofree char *tags = alert->tags ? g_strjoinv(",", alert->tags) : NULL;
 
-        return g_strdup_printf(
-                        "%d%d%s %s", alert->is_default, alert->disabled, tags ?: "", alert->name ?: "");
+        return g_strdup_printf("%d%d%d%s %s", alert->is_default, alert->disabled, alert->customer,
+                        tags ?: "", alert->name ?: "");
 }
 
 static bool names_alert(char *const *strv, const char *id, const char *name) {
@@ -69,7 +69,7 @@ static void note_checks_of(Bus *bus, const char *id, const char *summary) {
         size_t n;
         Record *const *checks = value_slice(snapshot_value(bus->snapshot), RECORD_CHECK, &n);
         const char *name = strchr(summary, ' ') + 1; /* a tag has no space */
-        g_autofree char *joined = g_strndup(summary + 2, (size_t) (name - 1 - (summary + 2)));
+        g_autofree char *joined = g_strndup(summary + 3, (size_t) (name - 1 - (summary + 3)));
         g_auto(GStrv) tags = g_strsplit(joined, ",", -1);
         const Alert alert = { .is_default = summary[0] == '1' };
 

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "alerts/hours.h"
 #include "cluster/tag-index.h"
 #include "model/alert-index.h"
 
@@ -12,11 +13,13 @@ struct Snapshot {
         GPtrArray *lists[_RECORD_KIND_MAX]; /* by kind; NULL: not made yet */
         GHashTable *alert_states;           /* ID -> AlertState; NULL until needed */
         AlertIndex *alert_index;            /* likewise */
+        Hours *hours;                       /* likewise */
         TagIndex *tags;                     /* likewise; it outlives the value */
 };
 
 static void snapshot_clear(Snapshot *s) {
         s->alert_index = alert_index_free(s->alert_index);
+        s->hours = hours_free(s->hours);
         for (size_t i = 0; i < G_N_ELEMENTS(s->lists); i++)
                 g_clear_pointer(&s->lists[i], g_ptr_array_unref);
         g_clear_pointer(&s->alert_states, g_hash_table_unref);
@@ -70,6 +73,13 @@ GPtrArray *snapshot_alerts_of(Snapshot *snapshot, const Check *check) {
         if (!snapshot->alert_index)
                 snapshot->alert_index = alert_index_new(alerts);
         return alert_index_find(snapshot->alert_index, check);
+}
+
+GPtrArray *snapshot_periods_of(Snapshot *snapshot, const Alert *alert) {
+        (void) snapshot_value(snapshot); /* may clear the hours, and keeps the alert alive */
+
+        snapshot->hours = snapshot->hours ?: hours_new();
+        return hours_list_periods(snapshot->hours, alert, manager_time(snapshot->manager));
 }
 
 Record *const *snapshot_tagged(Snapshot *snapshot, const char *tag, size_t *ret_n) {

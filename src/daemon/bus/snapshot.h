@@ -29,3 +29,5 @@ const AlertState *snapshot_alert_state(Snapshot *snapshot, const char *alert_id)
 
 /* alert_index_find(). The caller frees the array. */
 GPtrArray *snapshot_alerts_of(Snapshot *snapshot, const Check *check);
+/* hours_list_periods(), for an alert of the current cluster state. The caller frees the array. */
+GPtrArray *snapshot_periods_of(Snapshot *snapshot, const Alert *alert);

@@ -62,8 +62,8 @@ static bool is_within_rate(Bus *bus, const ApiToken *token, const Method *method
 
 /* ---- the call ---- */
 
-static int run_inner(
-                const Request *outer, const ApiToken *token, const Method *method, request_handler_t *run) {
+static int run_inner(const Request *outer, const TokenCaller *caller, const Method *method,
+                request_handler_t *run) {
         _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
         _cleanup_(request_done) Request inner = {
                 .connection = outer->connection,
@@ -73,14 +73,9 @@ static int run_inner(
                 .id = outer->id,
                 .dictionary = g_string_new(*outer->text ? outer->text : JSON_EMPTY_OBJECT),
         };
-        const TokenCaller caller = {
-                .token = token,
-                .deadline = MIN(outer->deadline, now_boottime() + API_DEADLINE_USEC),
-                .number = outer->call,
-        };
         int r;
 
-        outer->connection->token_caller = &caller;
+        outer->connection->token_caller = caller;
         r = run(&inner, &error);
         if (r < 0 && method->action)
                 audit_rejected(outer->connection, /* m= */ NULL, method->name, token_error_outcome(&error));
@@ -96,7 +91,7 @@ static bool has_misplaced_secret(const Request *request) {
         return token_find_secret(request->id) || strstr(request->text, request->token);
 }
 
-static int admit(const Request *request, const ApiToken *token, request_handler_t *run) {
+static int admit(const Request *request, const TokenCaller *caller, request_handler_t *run) {
         const Method *method = method_find(request->method_name);
 
         if (!method || !(method->flags & METHOD_TOKEN))
@@ -107,39 +102,67 @@ static int admit(const Request *request, const ApiToken *token, request_handler_
                 return token_refuse(request->message, TOKEN_INVALID,
                                 "The name or the body contains a token. Send it only in the header.");
         /* This node was stalled. The client has since tried another one, and may have undone the change. */
-        if (request->deadline <= now_boottime())
+        if (caller->deadline <= now_boottime() && !(method->flags & METHOD_TOKEN_WAITS))
                 return token_refuse(request->message, TOKEN_NO_QUORUM,
                                 "The request has waited too long for this node. Nothing was changed.");
-        if (!is_within_rate(request->connection->bus, token, method))
+        if (!is_within_rate(request->connection->bus, caller->token, method))
                 return token_refuse(request->message, TOKEN_TOO_MANY,
                                 method->action ? "This token has made too many changes."
                                                : "This token has made too many reads.");
-        return run_inner(request, token, method, run);
+        return run_inner(request, caller, method, run);
 }
 
-int token_call(const Request *request, request_handler_t *run) {
-        _cleanup_(value_unrefp) Value *value = NULL;
-        g_autofree char *id = NULL;
-        const ApiToken *token;
+static int refuse_outdated(const Request *request) {
         ManagerStatus status;
 
-        assert(request);
-        assert(run);
-
-        /* Even for a read, because a node that is cut off would not learn that the token was removed. */
         manager_status(request->manager, &status);
         if (!status.initialized || !status.quorum)
                 return token_refuse(request->message, TOKEN_NO_QUORUM,
                                 "This node has no quorum. Try another node.");
+        return token_refuse(request->message, TOKEN_UNAVAILABLE,
+                        "This node lags behind the others. Nothing was changed. Try another node.");
+}
+
+/* Also for a read, and before the token is looked up: another node may just have added or removed it. */
+int token_call(const Request *request, bus_refreshed_t *refreshed) {
+        _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
+        usec_t patience;
+        int r;
+
+        assert(request);
+        assert(refreshed);
+
+        if (!manager_is_initialized(request->manager))
+                return refuse_outdated(request);
+        patience = method_has_flag(request->method_name, METHOD_TOKEN_WAITS) ? WAIT_TROUBLE_USEC
+                                                                             : API_REFRESH_USEC;
+        r = bus_call_refresh(request, patience, refreshed, &error);
+        return r < 0 && sd_bus_error_is_set(&error)
+                               ? token_refuse(request->message, TOKEN_TOO_MANY, error.message)
+                               : r;
+}
+
+int token_call_continue(const Request *request, usec_t began, bool is_current, request_handler_t *run) {
+        _cleanup_(value_unrefp) Value *value = nullptr;
+        g_autofree char *id = api_token_id_of(request->token);
+        TokenCaller caller = {
+                .began = began,
+                .deadline = MIN(request->deadline, began + API_DEADLINE_USEC),
+                .number = request->call,
+        };
+
+        assert(run);
+
+        if (!is_current || !manager_is_initialized(request->manager))
+                return refuse_outdated(request);
 
         value = value_ref(
                         (Value *) manager_value(request->manager)); /* the method may commit the next one */
-        id = api_token_id_of(request->token);
-        token = value_object(value, RECORD_TOKEN, id);
-        if (token && !api_token_has_ended(token, manager_time(request->manager)))
-                return admit(request, token, run);
+        caller.token = value_object(value, RECORD_TOKEN, id);
+        if (caller.token && !api_token_has_ended(caller.token, manager_time(request->manager)))
+                return admit(request, &caller, run);
 
         audit_refused(request->connection->bus, (uid_t) -1, BUS_METHOD_WITH_TOKEN,
-                        token ? "ended token" : "wrong token");
-        return token_refuse(request->message, TOKEN_BAD, token ? "The token has ended." : TOKEN_WRONG_TEXT);
+                        caller.token ? "ended token" : "wrong token");
+        return token_refuse(request->message, TOKEN_BAD, caller.token ? TOKEN_ENDED_TEXT : TOKEN_WRONG_TEXT);
 }

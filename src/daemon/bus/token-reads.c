@@ -12,6 +12,7 @@
 #include "bus/token-reply.h"
 #include "bus/token-rows.h"
 #include "cluster/tag-index.h"
+#include "cluster/token-reach.h"
 #include "model/tags.h"
 #include "wire/codec.h"
 #include "wire/json-writer.h"
@@ -22,7 +23,7 @@ typedef struct Listing Listing;
 typedef struct Resource {
         const ObjectType *type;
         const char *plural;
-        bool (*may_read)(const ApiToken *token, const void *object);
+        bool (*may_read)(const Value *value, const ApiToken *token, const void *object);
         void (*collect)(Listing *listing);
         token_row_t *append;
 } Resource;
@@ -43,7 +44,7 @@ static bool has_tags(const TokenFilter *filter) {
 static bool is_listed(const Listing *listing, const void *object) {
         char *const *tags = *FIELD_AT(char **const, object_field(listing->resource->type, "tags"), object);
 
-        return listing->resource->may_read(listing->token, object) &&
+        return listing->resource->may_read(manager_value(listing->bus->manager), listing->token, object) &&
                (!has_tags(listing->filter) || tags_select(listing->filter->tags, tags));
 }
 
@@ -62,16 +63,16 @@ static void collect_from(Listing *listing, Record *const *records, size_t n) {
 
 /* ---- the lists ---- */
 
-static bool sees_check(const ApiToken *token, const void *object) {
+static bool sees_check(const Value *value, const ApiToken *token, const void *object) {
         return api_token_sees(token, object);
 }
 
-static bool owns_check(const ApiToken *token, const void *object) {
-        return api_token_sees(token, object) && api_token_owns(token, ((const Check *) object)->owner);
+static bool owns_check(const Value *value, const ApiToken *token, const void *object) {
+        return token_reads_check(token, object);
 }
 
-static bool owns_window(const ApiToken *token, const void *object) {
-        return api_token_owns(token, ((const Maintenance *) object)->owner);
+static bool owns_window(const Value *value, const ApiToken *token, const void *object) {
+        return token_reads_window(value, token, object);
 }
 
 /* Entries of which one selects each row, or NULL if there are none. A foreign tag may have many unseen
@@ -196,7 +197,7 @@ static int read_one(const Request *request, const Resource *resource, GString *j
         const void *object = value_listed(manager_value(request->manager),
                         document_list_of(resource->type->name), request->id);
 
-        if (!object || !resource->may_read(token, object))
+        if (!object || !resource->may_read(manager_value(request->manager), token, object))
                 return sd_bus_error_setf(
                                 reterr, BUS_ERROR_NOT_FOUND, "There is no such %s.", resource->type->name);
         resource->append(json, request->connection->bus, token, object);

@@ -5,13 +5,14 @@
 
 #include "api/answer.h"
 #include "api/json.h"
-#include "api/wait.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "bus/internal.h"
 #include "bus/recent-errors.h"
 #include "bus/token-rows.h"
+#include "cluster/token-reach.h"
 #include "config/error-text.h"
+#include "model/wait.h"
 #include "wire/codec.h"
 #include "wire/json-writer.h"
 
@@ -21,8 +22,7 @@ static int send_reply(sd_bus_message *call, TokenReply reply) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *message = NULL;
         int r;
 
-        if (reply.outcome == TOKEN_TOO_MANY || reply.outcome == TOKEN_NO_QUORUM ||
-                        reply.outcome == TOKEN_UNKNOWN_OUTCOME || reply.outcome == TOKEN_NOT_UP)
+        if (reply.outcome >= TOKEN_FIRST_TEMPORARY)
                 reply.retry_after = RETRY_AFTER_SEC;
 
         r = sd_bus_message_new_method_return(call, &message);
@@ -154,9 +154,9 @@ static int reply_put(Bus *bus, sd_bus_message *call, const ApiToken *token, cons
         const Maintenance *window = value_object(value, RECORD_WINDOW, answer->id);
         g_autoptr(GString) json = g_string_new(NULL);
 
-        if (check && api_token_owns(token, check->owner))
+        if (check && token_reads_check(token, check))
                 token_append_check(json, bus, token, check);
-        else if (window && api_token_owns(token, window->owner))
+        else if (window && token_reads_window(value, token, window))
                 token_append_window(json, bus, token, window);
         else
                 g_string_append(json, JSON_EMPTY_OBJECT);
@@ -184,9 +184,12 @@ int token_reply_answer(Bus *bus, sd_bus_message *call, const Method *method, con
         token = value_object(manager_value(bus->manager), RECORD_TOKEN, token_id);
         if (!token)
                 return token_refuse(call, TOKEN_BAD, TOKEN_WRONG_TEXT);
-        /* The node is busy, or stops. */
-        if (method->flags & METHOD_TOKEN_WAITS && answer->outcome == CHANGE_REFUSED)
-                return send_refusal(call, TOKEN_TOO_MANY, answer->text, answer->error);
+        if (answer->outcome == CHANGE_FORBIDDEN && api_token_has_ended(token, manager_time(bus->manager)))
+                return token_refuse(call, TOKEN_BAD, TOKEN_ENDED_TEXT);
+        /* The text may name a command of the shell. */
+        if (method->flags & METHOD_TOKEN_WAITS && answer->outcome == CHANGE_NO_QUORUM)
+                return token_refuse(call, TOKEN_UNAVAILABLE,
+                                "The nodes cannot judge the checks now. Try again, or try another node.");
         if (answer->outcome != CHANGE_DONE)
                 return send_refusal(call, outcome_of(method, answer->outcome), answer->text, answer->error);
 

@@ -8,6 +8,7 @@
 #include "bus/connection.h"
 
 #define TOKEN_WRONG_TEXT "The token is wrong, or was removed."
+#define TOKEN_ENDED_TEXT "The token has ended."
 
 int token_reply_body(sd_bus_message *call, TokenOutcome outcome, const GString *json);
 int token_refuse(sd_bus_message *call, TokenOutcome outcome, const char *detail);

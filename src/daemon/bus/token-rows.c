@@ -60,6 +60,7 @@ void token_append_status(GString *json, Bus *bus, const ApiToken *token, const v
 
 void token_append_check(GString *json, Bus *bus, const ApiToken *token, const void *object) {
         g_auto(GStrv) entries = NULL;
+        g_autofree char *masked = NULL;
         Check sent;
 
         assert(json);
@@ -69,6 +70,11 @@ void token_append_check(GString *json, Bus *bus, const ApiToken *token, const vo
         entries = json_entries_join(object);
         sent = *(const Check *) object;
         sent.json = entries;
+        if (!sent.sent_by_token) { /* cluster/owned-fields.h */
+                masked = check_target_masked(&sent);
+                sent.target = masked;
+                sent.headers = NULL;
+        }
         if (!api_token_may_probe_any(token)) /* the master has turned it off */
                 sent.follow = FOLLOW_ON;
 

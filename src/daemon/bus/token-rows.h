@@ -4,8 +4,8 @@
 /* What a token reads of a check or a window, as one JSON object. The rows of the bus would not do: they have
  * headers, the queries of URLs and the names of alerts, and they fill in defaults. */
 
-#include "api/wait.h"
 #include "bus/connection.h"
+#include "model/wait.h"
 
 typedef void token_row_t(GString *json, Bus *bus, const ApiToken *token, const void *object);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* WaitForChecks(): which checks a call selects. diagnosis/waiter.h does the waiting. */
+/* WaitForChecks(): the limits of a call. core/waits.c does the waiting. */
 
 #include "bus/request.h"
 

@@ -59,6 +59,7 @@ static void check_root(const LocalNode *local, const GPtrArray *pages, const Pag
 
 void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings) {
         g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
+        _cleanup_(selectors_freep) Selectors *by_tag = checks_by_tag(local->value);
 
         check_notes(local, findings);
         FOREACH (const Page, page, pages) {
@@ -70,7 +71,7 @@ void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings) {
                 if (blocked)
                         finding_add(findings, topic, GRADE_WARN, finding_change(local, PAGE_CSS_REMEDY),
                                         "%s", blocked);
-                g_array_unref(page_checks(local->value, page, &n_omitted));
+                g_array_unref(page_checks_indexed(local->value, by_tag, page, &n_omitted));
                 if (n_omitted == 0)
                         continue;
                 text = page_limit_text(page, n_omitted);

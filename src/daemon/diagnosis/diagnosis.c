@@ -349,6 +349,7 @@ static void conclude(Diagnosis *diagnosis) {
         diagnosis_check_alert_settings(local, diagnosis->findings);
         if (local->core) {
                 diagnosis_check_abstentions(local, diagnosis->findings);
+                diagnosis_check_paths(local, diagnosis->findings);
                 diagnosis_check_beats(local, diagnosis->findings);
                 diagnosis_check_tokens(local, diagnosis->findings);
                 diagnosis_check_pages(local, diagnosis->findings);

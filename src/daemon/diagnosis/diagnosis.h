@@ -38,6 +38,7 @@ void diagnosis_clock_call(const LocalNode *local, TransportCall *call);
 
 void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArray *findings);
 void diagnosis_check_abstentions(const LocalNode *local, GPtrArray *findings);
+void diagnosis_check_paths(const LocalNode *local, GPtrArray *findings);
 void diagnosis_check_beats(const LocalNode *local, GPtrArray *findings);
 void diagnosis_check_tokens(const LocalNode *local, GPtrArray *findings);
 void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings);

@@ -6,9 +6,8 @@
 
 #include "base/limits.h"
 #include "consensus/refusal.h"
-#include "diagnosis/trial-probes.h"
+#include "node/messages.h"
 #include "node/poll.h"
-#include "probes/probe.h"
 #include "transport/transport.h"
 #include "wire/codec.h"
 
@@ -38,7 +37,7 @@ static bool probes_here(const LocalNode *local, const Check *check) {
                                value_voter_rank(local->value, local_node_id(local)));
 }
 
-/* A node that abstains repeats its probe by itself, as soon as that can help. */
+/* For the waits of a node of LEVEL_MIN. A node that abstains repeats its probe by itself. */
 static bool may_probe_again(const LocalNode *local, const Check *check) {
         usec_t ended;
         const Observation *last = verdict_last_probe(core_verdict(local->core), check->id, &ended);
@@ -50,7 +49,7 @@ static void hasten_here(Hastener *hastener, const Check *check, bool is_repeated
         LocalNode *local = hastener->local;
 
         if (!is_repeated)
-                probe_context_outdate(prober_context(hastener->prober), check);
+                prober_outdate(hastener->prober, check);
         else if (!may_probe_again(local, check))
                 return;
         core_hasten(local->core, instant_now(), check->id);
@@ -97,10 +96,9 @@ static void on_answers(void *userdata) {
         g_ptr_array_remove_fast(inquiry->hastener->inquiries, inquiry);
 }
 
-Poll *hastener_poll(Hastener *hastener, const Check *check, bool is_repeated, void (*done)(void *userdata),
-                void *userdata) {
-        g_autofree char *params = codec_encode_text(
-                        &hasten_params_type, &(HastenParams){ .check = check->id, .repeated = is_repeated });
+static Poll *poll_voters(Hastener *hastener, const Check *check, Inquiry *inquiry) {
+        g_autofree char *params =
+                        codec_encode_text(&hasten_params_type, &(HastenParams){ .check = check->id });
         const Voters voters = check_probers(hastener->local->value, check);
         const PollQuestion question = {
                 .method = METHOD_HASTEN,
@@ -111,8 +109,8 @@ Poll *hastener_poll(Hastener *hastener, const Check *check, bool is_repeated, vo
         };
 
         if (probes_here(hastener->local, check))
-                hasten_here(hastener, check, is_repeated);
-        return poll_new(hastener->local, &question, done, userdata);
+                hasten_here(hastener, check, /* is_repeated= */ false);
+        return poll_new(hastener->local, &question, on_answers, inquiry);
 }
 
 static void ask_voters(Hastener *hastener, const Check *check, Call *call) {
@@ -121,7 +119,7 @@ static void ask_voters(Hastener *hastener, const Check *check, Call *call) {
         inquiry->hastener = hastener;
         inquiry->call = call;
         inquiry->probes_here = probes_here(hastener->local, check);
-        inquiry->poll = hastener_poll(hastener, check, /* is_repeated= */ false, on_answers, inquiry);
+        inquiry->poll = poll_voters(hastener, check, inquiry);
         g_ptr_array_add(hastener->inquiries, inquiry);
 }
 

@@ -13,8 +13,4 @@ Hastener *hastener_new(LocalNode *local, Prober *prober);
 Hastener *hastener_free(Hastener *hastener); /* fails the waiting calls */
 
 void hastener_ask(Hastener *hastener, const char *id_or_name, Call *call);
-/* Asks all voters, and calls done as poll_new() does. Only the first request of a user ends the pauses that
- * protect a target, such as the one after a refused login. */
-Poll *hastener_poll(Hastener *hastener, const Check *check, bool is_repeated, void (*done)(void *userdata),
-                void *userdata);
 void hastener_call(Hastener *hastener, const char *params, TransportCall *call); /* METHOD_HASTEN */

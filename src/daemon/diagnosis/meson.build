@@ -8,6 +8,7 @@ room_sources = files(
         'diagnosis-history.c',
         'diagnosis-host.c',
         'diagnosis-pages.c',
+        'diagnosis-paths.c',
         'diagnosis-tokens.c',
         'diagnosis.c',
         'explain.c',

@@ -7,12 +7,15 @@
 #include "api/trial.h"
 #include "base/list.h"
 #include "base/names.h"
+#include "cluster/paths.h"
+#include "cluster/secret-tries.h"
 #include "cluster/verified-server.h"
 #include "config/validate.h"
 #include "loop/journal.h"
 #include "model/to-phrase.h"
 #include "probes/probe.h"
 #include "transport/transport.h"
+#include "verdict/line.h"
 #include "wire/codec.h"
 
 struct TrialProbes {
@@ -27,6 +30,8 @@ typedef struct TrialProbe {
         bool is_shortened; /* its timeout */
         ProbeContext *context;
         Probe *probe;
+        Check *path;          /* it is being tested */
+        Observation *failure; /* that waits for this test */
         ExplainedVote *vote;
         sd_event_source *end;
 
@@ -43,9 +48,12 @@ static void trial_probe_free(void *p) {
                 transport_call_fail(run->call, "the node is stopping");
         (void) probe_cancel(run->probe);
         probe_context_forget(run->context, run->check->id);
+        probe_context_end_session(run->context, run->check->id);
         sd_event_source_disable_unref(run->end);
         (void) explained_vote_free(run->vote);
         (void) check_free(run->check);
+        (void) check_free(run->path);
+        (void) observation_free(run->failure);
         g_free(run);
 }
 
@@ -82,6 +90,7 @@ static void finish(TrialProbe *run, const Observation *observation) {
                         .tls = observation->tls,
                         .first_byte = observation->first_byte,
                         .certificate_expires = observation->certificate_end,
+                        .failed_step = observation->failed_step,
         });
         run->vote->reason = *detail ? reason_for_clients(reason) : NULL;
         (void) end_of_turn(run->probes->local->event, &run->end, on_end, run);
@@ -91,13 +100,40 @@ static void abstain(TrialProbe *run, const char *reason) {
         finish(run, &(Observation){ .result = OBSERVATION_ABSTAINED, .detail = (char *) reason });
 }
 
+static void on_path_tested(void *userdata, Observation *test) {
+        TrialProbe *run = userdata;
+
+        run->probe = NULL;
+        result_follow_test(run->failure, run->path, test);
+        finish(run, run->failure);
+        (void) observation_free(test);
+}
+
+/* Both probes together keep the limit of a dry run, as far as a test can then pass. */
+static void test_path(TrialProbe *run, const Check *path, Observation *failure_consumed) {
+        const LocalNode *local = run->probes->local;
+        const usec_t rest = MAX(usec_sub(TRIAL_TIMEOUT_MAX_USEC, failure_consumed->total), USEC_PER_SEC);
+        g_auto(GStrv) fence = secret_fence_of(local->value, path, local_node_id(local));
+
+        run->failure = failure_consumed;
+        run->path = check_copy(path);
+        run->path->timeout = MIN(check_timeout(path), rest);
+        run->probe = probe_start(
+                        run->context, run->path, /* round= */ 0, now_boottime(), on_path_tested, run);
+        if (fence)
+                prober_set_fence(run->probes->prober, run->probe, fence);
+}
+
 static void on_probed(void *userdata, Observation *observation) {
         TrialProbe *run = userdata;
         const bool ran_out = observation->total + USEC_PER_SEC >= TRIAL_TIMEOUT_MAX_USEC;
+        const Check *path = check_path(run->probes->local->value, run->check);
 
         run->probe = NULL; /* frees itself after this call */
         if (run->is_shortened && ran_out)
                 abstain(run, "no result within 1m, the limit of a dry run");
+        else if (path && result_needs_path_test(run->check, observation))
+                test_path(run, path, TAKE_PTR(observation));
         else
                 finish(run, observation);
         (void) observation_free(observation);

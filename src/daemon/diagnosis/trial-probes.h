@@ -17,8 +17,3 @@ typedef void (*trial_probed_t)(void *userdata, const ExplainedVote *vote);
 void trial_probes_start(TrialProbes *probes, const TryParams *params, trial_probed_t done, void *userdata);
 /* METHOD_TRY */
 void trial_probes_call(TrialProbes *probes, const char *from, const char *params, TransportCall *call);
-
-/* False if the nodes decide the state without contacting a target. */
-static inline bool check_has_probe(const Check *check) {
-        return check->type != CHECK_BEAT && check->type != CHECK_NODE;
-}

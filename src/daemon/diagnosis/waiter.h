@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The daemon's side of WaitForChecks(). A check passes if a majority of its voters has good probes that
- * began after the call, and its state is up. The waiter asks the voters to probe, and reads their votes as
- * "quctl why" does, because the views that the master pushes do not follow a vote that only gets younger. */
+/* The calls that wait for the core: for a current copy of the cluster state, or until checks are up. */
 
-#include "diagnosis/explain.h"
-#include "diagnosis/hasten.h"
+#include "node/local.h"
 
 typedef struct Waiter Waiter;
 
-Waiter *waiter_new(LocalNode *local, Hastener *hastener, Explainer *explainer);
-Waiter *waiter_free(Waiter *waiter); /* fails the waiting calls */
+Waiter *waiter_new(LocalNode *local);
+Waiter *waiter_free(Waiter *waiter); /* fails the calls; the core must still exist */
 
-/* check_ids: copied; at least one, and each of a check that exists. */
-void waiter_ask(Waiter *waiter, char *const *check_ids, usec_t timeout, Call *call);
+/* The arguments are those of core_refresh() and core_wait(). */
+void waiter_refresh(Waiter *waiter, usec_t patience, Call *call);
+void waiter_wait(Waiter *waiter, const WaitRequest *request, const char *token_id, Call *call);
+
+void waiter_answer(Waiter *waiter, CoreEffect *effect); /* CORE_REFRESHED or CORE_WAITED */
+void waiter_drop_forgotten(Waiter *waiter);             /* after calls_forget(); accepts NULL */

@@ -6,6 +6,7 @@
 #include "api/container.h"
 #include "cluster/reach.h"
 #include "cluster/verified-server.h"
+#include "cluster/voters.h"
 #include "effects/drop-journal.h"
 #include "effects/node-journal.h"
 #include "effects/resolvers-file.h"
@@ -24,6 +25,7 @@ typedef struct Running {
         uint64_t number;
         Record *check;
         Probe *probe;
+        bool is_path_test;
 } Running;
 
 struct Prober {
@@ -130,8 +132,11 @@ void prober_committed(Prober *prober, const Value *before, const Delta *delta) {
                 const DeltaOp *op = g_ptr_array_index(delta->ops, i);
                 const Check *old =
                                 op->kind == RECORD_CHECK ? value_object(before, RECORD_CHECK, op->id) : NULL;
+                const Check *new = old && op->record ? op->record->object : NULL;
 
-                if (old && (!op->record || check_probes_differently(old, op->record->object))) {
+                if (old && (!new || new->disabled || !check_logs_in_first(new)))
+                        probe_context_end_session(prober->context, op->id);
+                if (old && (!new || check_probes_differently(old, new))) {
                         probe_context_forget(prober->context, op->id);
                         (void) g_hash_table_remove(prober->abstained, op->id);
                         drop_journal_forget(prober->drops, op->id);
@@ -184,7 +189,7 @@ static void log_abstention(Prober *prober, const Check *check, const Observation
                 node_journal_abstention(check, observation);
 }
 
-static void record_probe(Prober *prober, const Check *check, Observation *observation) {
+void prober_record(Prober *prober, const Check *check, Observation *observation) {
         LocalNode *local = prober->local;
 
         measurements_probed(prober->measurements, local->value, observation);
@@ -212,8 +217,8 @@ static void on_probe_done(void *userdata, Observation *observation) {
         }
         if (tries_for_vote(local->value, check, local_node_id(local))) /* a try leaves no trace */
                 (void) g_hash_table_remove(prober->abstained, check->id);
-        else
-                record_probe(prober, check, observation);
+        else if (!running->is_path_test && !core_holds_result(local->core, running->number, observation))
+                prober_record(prober, check, observation);
         core_probed(local->core, instant_now(), running->number, observation);
         (void) g_hash_table_remove(prober->running, &running->number);
         local_defer(local);
@@ -237,6 +242,15 @@ static bool is_down(const Prober *prober, const Check *check) {
         return status && status->state == CHECK_DOWN;
 }
 
+static void set_login_facts(const Prober *prober, Probe *probe, const Check *check) {
+        const Value *value = core_value(prober->local->core);
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check->id);
+        const int rank = voters_rank(
+                        check_probers(value, check), value_voter_rank(value, local_node_id(prober->local)));
+
+        probe_set_login_facts(probe, (unsigned) MAX(rank, 0), status && status->was_known);
+}
+
 void prober_set_fence(const Prober *prober, Probe *probe, char *const *trusted) {
         g_auto(GStrv) interfaces = shared_interfaces(prober->local, trusted);
 
@@ -249,6 +263,7 @@ void prober_start(Prober *prober, const CoreEffect *effect) {
         running->prober = prober;
         running->number = effect->number;
         running->check = record_ref(effect->probe.check);
+        running->is_path_test = effect->probe.is_path_test;
         running->probe = probe_start(prober_context(prober), running->check->object, effect->probe.round,
                         effect->probe.due, on_probe_done, running);
         if (effect->probe.is_lone_voter)
@@ -259,7 +274,13 @@ void prober_start(Prober *prober, const CoreEffect *effect) {
                 probe_set_verified_before(running->probe);
         if (is_down(prober, running->check->object))
                 probe_set_check_down(running->probe);
+        if (check_logs_in_first(running->check->object))
+                set_login_facts(prober, running->probe, running->check->object);
         (void) g_hash_table_insert(prober->running, &running->number, running);
+}
+
+void prober_outdate(Prober *prober, const Check *check) {
+        probe_context_outdate(prober_context(prober), check);
 }
 
 static void on_uplink_tested(void *userdata, bool is_dead) {

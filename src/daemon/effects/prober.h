@@ -27,6 +27,8 @@ ProbeContext *prober_context(Prober *prober);
 
 void prober_start(Prober *prober, const CoreEffect *effect); /* CORE_PROBE */
 void prober_cancel(Prober *prober, uint64_t number);         /* ignores unknown numbers */
+void prober_outdate(Prober *prober, const Check *check); /* for CORE_OUTDATE */
+void prober_record(Prober *prober, const Check *check, Observation *observation); /* for CORE_PROBED */
 void prober_test_uplink(Prober *prober); /* for CORE_TEST_UPLINK */
 /* trusted: of secret_fence_of() */
 void prober_set_fence(const Prober *prober, struct Probe *probe, char *const *trusted);

@@ -152,12 +152,22 @@ void test_messages_sent(TestMessages *tests, const CoreEffect *effect) {
 
 /* ---- a request ---- */
 
-/* All alerts that are notified of the check; or, without one, the alert. */
+/* The test of a check must not alarm its customer. */
+static GPtrArray *provider_alerts(const Value *value) {
+        GPtrArray *alerts = value_in_order(value, RECORD_ALERT);
+
+        for (unsigned i = alerts->len; i-- > 0;)
+                if (((const Alert *) alerts->pdata[i])->customer)
+                        (void) g_ptr_array_remove_index(alerts, i);
+        return alerts;
+}
+
+/* All of these that are notified of the check; or, without one, the alert. */
 static GPtrArray *find_alerts(const Value *value, const Check *check, const Alert *alert) {
         g_autoptr(GPtrArray) alerts = NULL;
 
         if (check) {
-                alerts = value_in_order(value, RECORD_ALERT);
+                alerts = provider_alerts(value);
                 return alerts_or_stand_ins(value, check, alerts);
         }
         alerts = g_ptr_array_new();

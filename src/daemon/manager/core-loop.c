@@ -119,6 +119,16 @@ static void run_effect(Manager *m, CoreEffect *effect) {
         case CORE_PROBE:
                 prober_start(m->prober, effect);
                 return;
+        case CORE_PROBED:
+                prober_record(m->prober, effect->probe.check->object, effect->probe.observation);
+                return;
+        case CORE_OUTDATE:
+                prober_outdate(m->prober, effect->probe.check->object);
+                return;
+        case CORE_REFRESHED:
+        case CORE_WAITED:
+                waiter_answer(m->waiter, effect);
+                return;
         case CORE_TEST_UPLINK:
                 prober_test_uplink(m->prober);
                 return;

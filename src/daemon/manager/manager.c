@@ -69,7 +69,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         m->trials = trials_new(&m->local, m->trial_probes);
         m->alert_trials = alert_trials_new(&m->local, m->senders);
         m->hastener = hastener_new(&m->local, m->prober);
-        m->waiter = waiter_new(&m->local, m->hastener, m->explainer);
+        m->waiter = waiter_new(&m->local);
         diagnosis_set_parts(m->diagnosis, &(DiagnosisParts){ .prober = m->prober,
                                                           .targets = m->targets,
                                                           .reach = m->reach,

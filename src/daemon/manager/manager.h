@@ -142,7 +142,8 @@ typedef enum QuestionKind {
         ASK_PREVIEW_CHANGE,   /* change, targets: see manager/page-survey.h */
         ASK_PREVIEW_WARNINGS, /* likewise; see manager/rehearsal.h */
         ASK_FIND_THREADS,     /* fields (a StatusNote): likewise */
-        ASK_WAIT_FOR_CHECKS,  /* targets (IDs of checks), timeout: see diagnosis/waiter.h */
+        ASK_WAIT_FOR_CHECKS,  /* wait, id (of the caller's token, or NULL): see core_wait() */
+        ASK_REFRESH,          /* patience: done once manager_value() is current, see core_refresh() */
         ASK_PUBLIC_CHECKS,
         ASK_PRIVATE_CHECKS,
         ASK_LIST_CARDS, /* fields (a CardFilter) */
@@ -174,7 +175,8 @@ typedef struct Question {
         const char *user;  /* for Change.user, if the question makes a change */
         const Change *change;
         char *const *targets;
-        usec_t timeout;
+        const struct WaitRequest *wait;
+        usec_t patience;
 } Question;
 
 void manager_ask(Manager *manager, const Question *question, manager_answer_t done, void *userdata);

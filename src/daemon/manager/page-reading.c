@@ -27,13 +27,15 @@ static Knowledge know(const char *check_id, const void *userdata) {
         return known;
 }
 
-PageBuilder *page_reading_begin(const KnowledgeNow *now, const Value *value, const Page *page) {
+PageBuilder *page_reading_begin(const KnowledgeNow *now, const Value *value, const struct Selectors *by_tag,
+                const Page *page) {
         const PagePresent present = {
                 .value = value,
                 .now = now->realtime,
                 .unknown_since = knowledge_of_cluster(now).stale_since,
                 .know = know,
                 .userdata = &(Knower){ now, value },
+                .by_tag = by_tag,
         };
 
         assert(page);

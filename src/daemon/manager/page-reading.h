@@ -7,8 +7,10 @@
 #include "history/present.h"
 #include "page/builder.h"
 
-/* value: the cluster state that has the page; it may be only planned. The caller frees the result. */
-PageBuilder *page_reading_begin(const KnowledgeNow *now, const Value *value, const Page *page);
+/* value: the cluster state that has the page; it may be only planned. by_tag: as in PagePresent. The caller
+ * frees the result. */
+PageBuilder *page_reading_begin(const KnowledgeNow *now, const Value *value, const struct Selectors *by_tag,
+                const Page *page);
 
 /* *ret: of DatedEvent, for notes_current(). */
 int page_reading_notes(HistoryDb *db, const History *recorded, GArray **ret);

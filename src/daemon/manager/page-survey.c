@@ -147,13 +147,15 @@ static void ask(Survey *survey_consumed) {
 static void compare_pages(Archive *archive, Value *before, Value *after, Call *call) {
         const KnowledgeNow now = local_knowledge(archive_local(archive));
         g_autoptr(GPtrArray) pages = value_in_order(before, RECORD_PAGE);
+        _cleanup_(selectors_freep) Selectors *tags_before = checks_by_tag(before);
+        _cleanup_(selectors_freep) Selectors *tags_after = checks_by_tag(after);
         Survey *survey = survey_new(archive, &now, call);
 
         FOREACH (const Page, page, pages) {
                 const Page *changed = value_object(after, RECORD_PAGE, page->id);
 
-                g_ptr_array_add(survey->builders, page_reading_begin(&now, before, page));
-                g_ptr_array_add(survey->builders, page_reading_begin(&now, after, changed));
+                g_ptr_array_add(survey->builders, page_reading_begin(&now, before, tags_before, page));
+                g_ptr_array_add(survey->builders, page_reading_begin(&now, after, tags_after, changed));
         }
         ask(survey);
 }
@@ -163,15 +165,6 @@ void page_survey_change(Archive *archive, const Change *change, char *const *tar
 }
 
 /* ---- a note ---- */
-
-static bool shows_any(const Value *value, const Page *page, char *const *ids) {
-        g_autoptr(GArray) shown = page_checks(value, page, /* ret_omitted= */ NULL);
-
-        for (unsigned i = 0; i < shown->len; i++)
-                if (strv_has(ids, g_array_index(shown, PageCheck, i).check->id))
-                        return true;
-        return false;
-}
 
 void page_survey_note(Archive *archive, const char *note, Call *call) {
         const LocalNode *local = archive_local(archive);
@@ -192,55 +185,79 @@ void page_survey_note(Archive *archive, const char *note, Call *call) {
                 Page whole = *page;
 
                 whole.after_usec = 0; /* a note also publishes an incident that is still too short */
-                if (shows_any(local->value, page, draft->checks))
-                        g_ptr_array_add(survey->builders, page_reading_begin(&now, local->value, &whole));
+                if (page_shows_any(local->value, page, draft->checks))
+                        g_ptr_array_add(survey->builders,
+                                        page_reading_begin(&now, local->value, /* by_tag= */ NULL, &whole));
         }
         ask(survey);
 }
 
 /* ---- the checks ---- */
 
-static NoteImpact impact_in(GHashTable *impacts, const char *id) {
-        return (NoteImpact) GPOINTER_TO_UINT(g_hash_table_lookup(impacts, id));
+/* How the pages show a check. */
+typedef struct Showing {
+        NoteImpact impact; /* the worst on any page */
+        GStrvBuilder *pages;
+} Showing;
+
+static void showing_free(void *data) {
+        Showing *showing = data;
+
+        g_strv_builder_unref(showing->pages);
+        g_free(showing);
 }
 
-/* From the ID of a service's check to its worst NoteImpact on any page. */
-static GHashTable *find_impacts(const LocalNode *local) {
-        GHashTable *impacts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+static void add_showing(GHashTable *showings, const char *id, const Page *page, NoteImpact impact) {
+        Showing *showing = g_hash_table_lookup(showings, id);
+
+        if (!showing) {
+                showing = g_new(Showing, 1);
+                *showing = (Showing){ .impact = IMPACT_NONE, .pages = g_strv_builder_new() };
+                (void) g_hash_table_insert(showings, g_strdup(id), showing);
+        }
+        showing->impact = MAX(showing->impact, impact);
+        g_strv_builder_add(showing->pages, page->name);
+}
+
+/* From the ID of a service's check to its Showing. */
+static GHashTable *find_showings(const LocalNode *local) {
+        GHashTable *showings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, showing_free);
         g_autoptr(GPtrArray) pages = value_in_order(local->value, RECORD_PAGE);
+        _cleanup_(selectors_freep) Selectors *by_tag = checks_by_tag(local->value);
         const KnowledgeNow now = local_knowledge(local);
 
         FOREACH (const Page, page, pages) {
                 _cleanup_(page_builder_freep) PageBuilder *builder =
-                                page_reading_begin(&now, local->value, page);
+                                page_reading_begin(&now, local->value, by_tag, page);
                 const char *id;
 
-                for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
-                        const NoteImpact impact = page_builder_impact(builder, i);
-
-                        if (impact > impact_in(impacts, id))
-                                (void) g_hash_table_insert(impacts, g_strdup(id), GUINT_TO_POINTER(impact));
-                }
+                for (unsigned i = 0; (id = page_builder_check(builder, i)); i++)
+                        add_showing(showings, id, page, page_builder_impact(builder, i));
         }
-        return impacts;
+        return showings;
 }
 
-static PublicCheck *describe_check(const Check *check, const GPtrArray *services, GHashTable *impacts) {
+static PublicCheck *describe_check(const Check *check, const GPtrArray *services, GHashTable *showings) {
+        const Showing *own = g_hash_table_lookup(showings, check->id);
         PublicCheck *row = public_check_copy(&(PublicCheck){ .id = check->id, .name = check->name });
         g_autoptr(GStrvBuilder) names = g_strv_builder_new();
         NoteImpact worst = IMPACT_NONE;
 
         FOREACH (const Check, service, services) {
+                const Showing *showing = g_hash_table_lookup(showings, service->id);
+
                 g_strv_builder_add(names, service->name);
-                worst = MAX(worst, impact_in(impacts, service->id));
+                if (showing)
+                        worst = MAX(worst, showing->impact);
         }
         row->services = g_strv_builder_end(names);
         row->impact = g_strdup(note_impact_to_string(worst));
+        row->pages = own ? g_strv_builder_end(own->pages) : nullptr;
         return row;
 }
 
 void page_survey_checks(const LocalNode *local, Call *call) {
-        g_autoptr(GHashTable) table = public_services(local->value), impacts = find_impacts(local);
+        g_autoptr(GHashTable) table = public_services(local->value), showings = find_showings(local);
         Answer *results = answer_new();
         GHashTableIter iter;
         void *id, *services;
@@ -249,6 +266,6 @@ void page_survey_checks(const LocalNode *local, Call *call) {
         for (g_hash_table_iter_init(&iter, table); g_hash_table_iter_next(&iter, &id, &services);)
                 g_ptr_array_add(results->public_checks,
                                 describe_check(value_object(local->value, RECORD_CHECK, id), services,
-                                                impacts));
+                                                showings));
         call_answer_results(call, results);
 }

@@ -146,7 +146,7 @@ static void ask(Pages *pages, Query *query_consumed) {
 static void ask_for_page(Pages *pages, const Value *value, const Page *page, Query *query_consumed) {
         const KnowledgeNow now = local_knowledge(pages->local);
 
-        query_consumed->builder = page_reading_begin(&now, value, page);
+        query_consumed->builder = page_reading_begin(&now, value, /* by_tag= */ NULL, page);
         query_consumed->present = core_history_present(pages->local->core, &now);
         ask(pages, query_consumed);
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "archive/response-means.h"
 #include "archive/response-poll.h"
 #include "base/names.h"
 #include "diagnosis/reach.h"
@@ -92,6 +93,8 @@ static void on_call(void *userdata, const char *from, const char *method, const 
                 hastener_call(m->hastener, params, call);
         else if (strcmp(method, METHOD_TIMES) == 0)
                 response_poll_call(m->archive, params, call);
+        else if (strcmp(method, METHOD_SUMS) == 0)
+                response_means_call(m->archive, params, call);
         else if (strcmp(method, METHOD_TEST_ALERT) == 0 || strcmp(method, METHOD_TEST_CHECK) == 0)
                 test_messages_call(m->test_messages, from, method, params, call);
         else

@@ -32,6 +32,7 @@
 void manager_forget(Manager *m, void *userdata) {
         assert(m);
         calls_forget(m->local.calls, userdata);
+        waiter_drop_forgotten(m->waiter);
 }
 
 GPtrArray *manager_presets(const Manager *m) {
@@ -337,7 +338,9 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
         case ASK_PROBE_CHECK:
                 return hastener_ask(m->hastener, q->id, call);
         case ASK_WAIT_FOR_CHECKS:
-                return waiter_ask(m->waiter, q->targets, q->timeout, call);
+                return waiter_wait(m->waiter, q->wait, q->id, call);
+        case ASK_REFRESH:
+                return waiter_refresh(m->waiter, q->patience, call);
         case ASK_PRIVATE_CHECKS:
                 return private_checks_ask(&m->local, call);
         case ASK_GET_PAGE:

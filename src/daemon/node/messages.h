@@ -15,6 +15,7 @@
 #define METHOD_TRY "check.try"             /* call to any member: TryParams -> ExplainedVote */
 #define METHOD_HASTEN "check.hasten"       /* call to any member: HastenParams -> {} */
 #define METHOD_TIMES "check.times"         /* call to any member: TimesParams -> TimesResult */
+#define METHOD_SUMS "check.sums"           /* call to any member: SumsParams -> SumsResult */
 #define METHOD_CLOCK "node.clock"          /* call to any member: {} -> ClockResult */
 #define METHOD_JOIN_REQUEST "join.request" /* call of an invited host to a member: JoinRequest -> {} */
 #define METHOD_JOIN_OFFER "join.offer"     /* call to a new node, which changes nothing: JoinOffer -> {} */
@@ -38,7 +39,7 @@ DECLARE_OBJECT(ExplainParams, explain_params);
 
 typedef struct HastenParams {
         char *check;   /* its id */
-        bool repeated; /* by a wait, so it ends no pause */
+        bool repeated; /* by a wait on a node of LEVEL_MIN, so it ends no pause */
 } HastenParams;
 DECLARE_OBJECT(HastenParams, hasten_params);
 
@@ -77,6 +78,17 @@ typedef struct TimesResult {
         GPtrArray *times; /* of ResponseTime, oldest first */
 } TimesResult;
 DECLARE_OBJECT(TimesResult, times_result);
+
+typedef struct SumsParams {
+        char **checks; /* IDs */
+        usec_t from, to;
+} SumsParams;
+DECLARE_OBJECT(SumsParams, sums_params);
+
+typedef struct SumsResult {
+        GPtrArray *sums; /* of ResponseTime: one for each check, in their order, without a start */
+} SumsResult;
+DECLARE_OBJECT(SumsResult, sums_result);
 
 /* A node that has often been slow to answer the sender's pings. */
 typedef struct SlowLink {

@@ -67,7 +67,10 @@ void digest_add_row(Digest *digest, const ReportRow *row, DigestClass counts_as,
         DigestCheck *check = g_new(DigestCheck, 1);
 
         *check = (DigestCheck){
-                .row = report_row_copy(row), .counts_as = counts_as, .is_selected = is_selected
+                .row = report_row_copy(row),
+                .counts_as = counts_as,
+                .is_selected = is_selected,
+                .was_listed = is_selected,
         };
         (void) g_hash_table_replace(digest->checks, check->row->id, check);
 }

@@ -27,6 +27,7 @@ typedef struct DigestCheck {
         ReportRow *row;
         DigestClass counts_as;
         bool is_selected;     /* otherwise the report leaves it out */
+        bool was_listed;      /* it was selected before any incident showed a notification */
         bool was_notified;    /* the alert has had a DOWN about it */
         bool is_down;         /* now */
         IncidentRow *longest; /* NULL: it had no incident */
@@ -95,3 +96,5 @@ typedef struct DigestStyle {
 } DigestStyle;
 
 ReportText *digest_to_text(const Digest *digest, const DigestStyle *style); /* text.c; the caller frees */
+/* The same totals, and then only the name and the figures of each selected check. */
+ReportText *digest_to_customer_text(const Digest *digest, GTimeZone *zone, size_t max_bytes);

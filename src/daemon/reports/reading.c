@@ -22,6 +22,7 @@ typedef enum ReadingStep {
         READ_TAGGED, /* the checks that have one of the alert's tags in the history */
         READ_ROWS,
         READ_INCIDENTS,
+        READ_MEANS, /* only for a customer, and only of the selected checks */
         READ_ALL
 } ReadingStep;
 
@@ -63,6 +64,13 @@ static void add_row(ReportReading *reading, const ReportRow *row) {
                 digest_add_row(reading->digest, row, class_of(value, row), /* is_selected= */ true);
 }
 
+static void add_mean(Digest *digest, const ReportRow *row) {
+        DigestCheck *check = g_hash_table_lookup(digest->checks, row->id);
+
+        if (check)
+                check->row->mean_response = row->mean_response;
+}
+
 static void add_part(ReportReading *reading, const Answer *part) {
         Digest *digest = reading->digest;
 
@@ -76,6 +84,9 @@ static void add_part(ReportReading *reading, const Answer *part) {
                 digest->range.complete = complete;
                 FOREACH (const ReportRow, row, part->report)
                         add_row(reading, row);
+        } else if (reading->step == READ_MEANS) {
+                FOREACH (const ReportRow, row, part->report)
+                        add_mean(digest, row);
         } else
                 FOREACH (const IncidentRow, row, part->incidents)
                         digest_add_incident(digest, row, reading->alert->name);
@@ -136,20 +147,48 @@ static void finish(ReportReading *reading) {
                 .hides_reasons = text_is_set(alert->body_template), /* as that template may do */
         };
 
-        if (!style.hides_reasons)
+        if (!style.hides_reasons && !alert->customer)
                 add_present(reading);
         digest_finish(reading->digest);
-        reading->text = digest_to_text(reading->digest, &style);
+        reading->text = alert->customer ? digest_to_customer_text(
+                                                          reading->digest, style.zone, style.max_bytes)
+                                        : digest_to_text(reading->digest, &style);
         reading->done(reading->userdata, &(ReportResult){ .text = reading->text,
                                                          .is_empty = digest_is_empty(reading->digest) });
 }
 
 static void ask(ReportReading *reading, const char *cursor);
 
+/* The IDs of the selected checks. The caller frees only the array. */
+static char **selected_ids(const Digest *digest) {
+        g_autoptr(GList) checks = g_hash_table_get_values(digest->checks);
+        char **ids = g_new0(char *, g_hash_table_size(digest->checks) + 1);
+        size_t n = 0;
+
+        for (const GList *link = checks; link; link = link->next) {
+                const DigestCheck *check = link->data;
+
+                if (check->is_selected)
+                        ids[n++] = check->row->id;
+        }
+        return ids;
+}
+
+/* A filter without checks would select all. */
+static bool needs_means(const ReportReading *reading) {
+        g_autofree char **ids = reading->alert->customer ? selected_ids(reading->digest) : NULL;
+
+        return ids && *ids;
+}
+
 static void on_part(void *userdata, const ManagerAnswer *answer) {
         ReportReading *reading = userdata;
         const Answer *part = answer->results;
 
+        if (!part && reading->step == READ_MEANS) { /* missing times never hold a report back */
+                finish(reading);
+                return;
+        }
         if (!part) {
                 reading->done(reading->userdata,
                                 &(ReportResult){ .outcome = answer->outcome, .error = answer->text });
@@ -158,18 +197,30 @@ static void on_part(void *userdata, const ManagerAnswer *answer) {
         add_part(reading, part);
         if (!text_is_set(part->next_cursor))
                 reading->step++;
-        if (reading->step == READ_ALL)
+        if (reading->step == READ_ALL || (reading->step == READ_MEANS && !needs_means(reading)))
                 finish(reading);
         else
                 ask(reading, part->next_cursor ?: "");
 }
 
+/* As JSON. The caller frees it. */
+static char *filter_of_step(const ReportReading *reading) {
+        HistoryFilter filter = { .from = reading->filter->from, .to = reading->filter->to };
+        g_autofree char **ids = NULL;
+
+        if (reading->step == READ_TAGGED)
+                filter.tags = reading->alert->tags;
+        else if (reading->step == READ_MEANS) {
+                ids = selected_ids(reading->digest);
+                filter.checks = ids;
+                filter.means = true;
+        } else
+                filter = *reading->filter;
+        return codec_encode_text(&history_filter_type, &filter);
+}
+
 static void ask(ReportReading *reading, const char *cursor) {
-        const HistoryFilter by_tags = {
-                .tags = reading->alert->tags, .from = reading->filter->from, .to = reading->filter->to
-        };
-        g_autofree char *filter = codec_encode_text(
-                        &history_filter_type, reading->step == READ_TAGGED ? &by_tags : reading->filter);
+        g_autofree char *filter = filter_of_step(reading);
         const HistoryRequest request = { .filter = filter, .cursor = cursor };
         Call *call = call_new(archive_local(reading->archive)->calls, on_part, reading);
 

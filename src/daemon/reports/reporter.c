@@ -81,11 +81,20 @@ static bool is_still_due(const Job *job) {
                plan.to == job->plan.to;
 }
 
+/* The error names a file of the node and a command, so a customer does not get it. */
+static char *excuse_of(const Job *job, const ReportResult *result) {
+        const Alert *alert = value_object(job->reporter->local->value, RECORD_ALERT, job->alert_id);
+
+        if (!alert || alert->customer)
+                return g_strdup("The figures could not be read.");
+        return g_strconcat("The figures could not be read. ", result->error, NULL);
+}
+
 /* A report is also the proof that its alert works. So it leaves even if the history cannot be read. */
 static void on_due_read(void *userdata, const ReportResult *result) {
         Job *job = userdata;
         Reporter *reporter = job->reporter;
-        g_autofree char *excuse = g_strconcat("The figures could not be read. ", result->error, NULL);
+        g_autofree char *excuse = excuse_of(job, result);
         const ReportText without_figures = { (char *) "without figures", excuse };
         const bool has_waited_enough = local_time(reporter->local) > job->plan.to + USEC_PER_DAY;
 

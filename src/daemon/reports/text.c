@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/limits.h"
 #include "base/list.h"
@@ -16,6 +17,9 @@
 
 #define LINE_UNITS 160
 #define LATER_CAUSES_MAX 3U
+
+static constexpr size_t OMITTED_MAX_BYTES = 100; /* of add_omitted() */
+static constexpr uint64_t NOTABLE_GAP_SECONDS = 60;
 
 static char *time_text(usec_t instant, GTimeZone *zone, const char *format) {
         g_autoptr(GDateTime) utc = g_date_time_new_from_unix_utc((int64_t) (instant / USEC_PER_SEC));
@@ -306,22 +310,148 @@ static void add_lists_that_fit(GString *body, const Digest *digest, DigestStyle 
         }
 }
 
+/* Returns the body so far. */
+static GString *begin_text(const Digest *digest, GTimeZone *zone, ReportText *text) {
+        g_autofree char *zone_name = period_zone_text(&digest->range, zone);
+        GString *body = g_string_new(NULL);
+
+        text->period = period_text(&digest->range, zone);
+        text->result = result_text(digest);
+        g_string_printf(body, "From %s (%s), ", text->period, zone_name);
+        add_totals(body, digest);
+        return body;
+}
+
 ReportText *digest_to_text(const Digest *digest, const DigestStyle *style) {
         ReportText *text = report_text_new();
-        GString *body = g_string_new(NULL);
-        g_autofree char *zone_name = NULL;
+        GString *body;
 
         assert(style->zone);
 
-        text->period = period_text(&digest->range, style->zone);
-        text->result = result_text(digest);
-        zone_name = period_zone_text(&digest->range, style->zone);
-        g_string_printf(body, "From %s (%s), ", text->period, zone_name);
-        add_totals(body, digest);
+        body = begin_text(digest, style->zone, text);
         if (!digest->range.complete)
                 g_string_append(body, "\nThe node that made this report lacks a part of the history, which "
                                       "counts as not observed.");
         add_lists_that_fit(body, digest, *style);
+        text->body = g_string_free(body, /* free_segment= */ FALSE);
+        return text;
+}
+
+/* ---- for a customer ---- */
+
+/* Even 99 % observed leaves seven hours of a month, so a customer learns of much shorter gaps. */
+static bool has_notable_gap(const ReportRow *row) {
+        return row->seconds.of[TIME_BLIND] >= NOTABLE_GAP_SECONDS || seconds_lack_a_percent(&row->seconds);
+}
+
+static uint64_t notable_gap(const ReportRow *row) {
+        return has_notable_gap(row) ? row->seconds.of[TIME_BLIND] : 0;
+}
+
+/* The worst first, so that a list which does not fit loses the best. */
+static int compare_rows(const void *p, const void *q) {
+        const ReportRow *a = (*(DigestCheck *const *) p)->row, *b = (*(DigestCheck *const *) q)->row;
+
+        if (a->seconds.of[TIME_DOWN] != b->seconds.of[TIME_DOWN])
+                return a->seconds.of[TIME_DOWN] > b->seconds.of[TIME_DOWN] ? -1 : 1;
+        if (notable_gap(a) != notable_gap(b))
+                return notable_gap(a) > notable_gap(b) ? -1 : 1;
+        return g_strcmp0(a->name, b->name) ?: g_strcmp0(a->id, b->id);
+}
+
+/* Of DigestCheck. */
+static GPtrArray *rows_for_customer(const Digest *digest) {
+        g_autoptr(GList) checks = g_hash_table_get_values(digest->checks);
+        GPtrArray *rows = g_ptr_array_new();
+
+        for (const GList *link = checks; link; link = link->next) {
+                DigestCheck *check = link->data;
+
+                if (check->is_selected && check->counts_as != DIGEST_NODE)
+                        g_ptr_array_add(rows, check);
+        }
+        g_ptr_array_sort(rows, compare_rows);
+        return rows;
+}
+
+/* ", down 21 min 36 s", or nothing for no seconds */
+static void add_span(GString *body, const char *state, uint64_t seconds) {
+        g_autofree char *span = plain_span_text(seconds * USEC_PER_SEC);
+
+        if (seconds > 0)
+                g_string_append_printf(body, ", %s %s", state, span);
+}
+
+static void add_mean(GString *body, usec_t mean) {
+        if (mean >= USEC_PER_MSEC)
+                g_string_append_printf(body, ", %" PRIu64 " ms on average", mean / USEC_PER_MSEC);
+        else if (mean > 0)
+                g_string_append(body, ", under 1 ms on average");
+}
+
+/* A removed check with the customer's tag may have suppressed that alert. And one that has notified the
+ * customer may have moved to another customer since. */
+static bool customer_may_read_name(const DigestCheck *check) {
+        return !check->row->removed || (check->was_listed && check->was_notified);
+}
+
+/* "• shop: 99.950% available, 1 incident, down 21 min 36 s, 182 ms on average" */
+static void add_customer_line(GString *body, const DigestCheck *check) {
+        const ReportRow *row = check->row;
+        g_autofree char *incidents = counted(row->incidents, "incident");
+
+        g_string_append(body, "\n• ");
+        if (customer_may_read_name(check)) {
+                add_short(body, row->name);
+                g_string_append(body, row->removed ? " (removed): " : ": ");
+        } else
+                g_string_append(body, "a removed check: ");
+        if (!text_is_set(row->availability)) {
+                g_string_append(body, "not observed");
+                add_span(body, "in maintenance", row->seconds.of[TIME_MAINTENANCE]);
+                add_span(body, "paused", row->seconds.of[TIME_DISABLED]);
+                return;
+        }
+        g_string_append_printf(body, "%s%% available, %s", row->availability, incidents);
+        add_span(body, row->at_least ? "down at least" : "down", row->seconds.of[TIME_DOWN]);
+        add_span(body, "unstable", row->unstable);
+        add_span(body, "in maintenance", row->seconds.of[TIME_MAINTENANCE]);
+        add_span(body, "paused", row->seconds.of[TIME_DISABLED]);
+        add_span(body, "not observed", notable_gap(row));
+        add_mean(body, row->mean_response);
+}
+
+static void add_omitted(GString *body, const GPtrArray *rows, unsigned n_shown) {
+        g_autofree char *omitted = counted(rows->len - n_shown, "more check");
+        unsigned n_failed = 0;
+
+        for (unsigned i = n_shown; i < rows->len; i++)
+                n_failed += ((const DigestCheck *) rows->pdata[i])->row->incidents > 0;
+        g_string_append_printf(
+                        body, "\nThis message has no room for %s, %u with an incident.", omitted, n_failed);
+        g_string_append(body, " The totals include all.");
+}
+
+ReportText *digest_to_customer_text(const Digest *digest, GTimeZone *zone, size_t max_bytes) {
+        static const char legend[] = "\n\nThe availability counts only observed time outside maintenance.";
+        g_autoptr(GPtrArray) rows = rows_for_customer(digest);
+        ReportText *text = report_text_new();
+        GString *body = begin_text(digest, zone, text);
+
+        if (rows->len > 0)
+                g_string_append_c(body, '\n');
+        for (unsigned i = 0; i < rows->len; i++) {
+                const size_t before = body->len;
+                const size_t reserved = strlen(legend) + (i + 1 < rows->len ? OMITTED_MAX_BYTES : 0);
+
+                add_customer_line(body, rows->pdata[i]);
+                if (body->len + reserved > max_bytes) {
+                        add_omitted(g_string_truncate(body, before), rows, i);
+                        break;
+                }
+        }
+        if (rows->len > 0 && body->len + strlen(legend) <= max_bytes)
+                g_string_append(body, legend);
         text->body = g_string_free(body, /* free_segment= */ FALSE);
         return text;
 }

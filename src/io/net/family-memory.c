@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "net/family-memory.h"
 
-#include <errno.h>
 #include <sys/socket.h>
 
 #include "net/address-order.h"
-
-DEFINE_STRTAB(family_state, FamilyState, "unknown", "unreachable", "works");
 
 /* NULL: the family has answered, or the address is a local one, which needs no uplink. */
 static FamilyState *state_in_doubt(FamilyMemory *memory, const Address *address) {
@@ -25,19 +22,18 @@ void family_memory_note(FamilyMemory *memory, const Address *address, int error)
 
         if (!state)
                 return;
-        if (error == 0 || error == ECONNREFUSED)
-                *state = FAMILY_WORKS;
-        else if (error == ENETUNREACH && *state == FAMILY_UNKNOWN)
-                *state = FAMILY_UNREACHABLE;
-        else
+        const FamilyState next = family_state_after(*state, error);
+
+        if (next == *state)
                 return;
+        *state = next;
         memory->changed(memory->userdata);
 }
 
 bool family_memory_excuses(FamilyMemory *memory, const Address *address) {
         const FamilyState *state = state_in_doubt(memory, address);
 
-        return state && *state == FAMILY_UNREACHABLE;
+        return state && family_state_excuses(*state);
 }
 
 void family_memory_watch(FamilyMemory *memory, const Address *address, int fd) {

@@ -1,21 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Whether this node reaches the internet over IPv4, and over IPv6.
- *
- * A container on a host with only IPv6 has a default route for IPv4, and its gateway answers each packet
- * with "network unreachable". A router near a dead target says the same. So that error counts against a
- * public address only once some public address of its family has answered this node.
- *
- * A gateway limits the rate of its errors, so most of 20 probes only time out. Therefore, after the first
- * error, each failure in that family is the node's own until an answer comes. The owner keeps the states
- * across a restart. */
+/* The states of verdict/family.h, for IPv4 and for IPv6. The owner keeps them across a restart. */
 
-#include "base/strtab.h"
 #include "net/address.h"
-
-typedef enum FamilyState { FAMILY_UNKNOWN, FAMILY_UNREACHABLE, FAMILY_WORKS, _FAMILY_STATE_MAX } FamilyState;
-DECLARE_STRTAB(family_state, FamilyState);
+#include "verdict/family.h"
 
 typedef struct FamilyMemory {
         FamilyState ipv4, ipv6;

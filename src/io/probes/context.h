@@ -11,7 +11,7 @@
 #include "probes/late-logins.h"
 #include "probes/probe.h"
 #include "probes/secret-fence.h"
-#include "probes/token-logins.h"
+#include "probes/sessions.h"
 #include "probes/uplink-control.h"
 #include "schedule/program-queue.h"
 #include "senders/tokens.h"
@@ -30,7 +30,7 @@ struct ProbeContext {
         UnitWatches *units;
         Registries *registries;
         Tokens *tokens;
-        TokenLogins *logins;
+        Sessions *sessions;
         LateLogins *late_logins;
         LastLogins *last_logins;
         ProgramQueue *programs;
@@ -91,7 +91,8 @@ struct Probe {
         Probe *parent;
         const char *pinned_host, *pinned_address;
 
-        bool is_lone_voter, is_trial, has_verified_before, is_check_down;
+        bool is_lone_voter, is_trial, has_verified_before, is_check_down, had_verdict;
+        unsigned rank;         /* among the voters */
         bool has_met_stranger; /* probe_verify() has found an unknown issuer or name */
         bool has_reached;      /* see probe_note_reached() */
         bool is_answer;    /* the failure is the target's own answer, which no delay of this node explains */

@@ -109,6 +109,8 @@ static void vote(Probe *probe) {
         const bool lacks_route = !decisive->has_route || of_part->kind == REASON_NO_ROUTE;
 
         merged->resolve = MAX(merged->resolve, probe->observation->resolve);
+        merged->pause_usec = decisive->observation->pause_usec;
+        merged->look_again_usec = decisive->observation->look_again_usec;
         merge_certificates(each, merged);
         merge_facts(merged, probe->observation);
         (void) observation_free(probe->observation);

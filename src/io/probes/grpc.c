@@ -11,13 +11,12 @@
 #include "base/text.h"
 #include "model/kinds.h"
 #include "net/clock.h"
-#include "net/route.h"
 #include "probes/context.h"
 #include "probes/expectations.h"
 #include "probes/grpc-call.h"
 #include "probes/grpc-secrets.h"
 #include "probes/probe-request.h"
-#include "probes/proxy-control.h"
+#include "probes/target-dial.h"
 #include "probes/tls-client.h"
 
 constexpr size_t TLS_RECORD_MAX_BYTES = 16384;
@@ -26,12 +25,10 @@ typedef struct Grpc {
         Probe *probe;
         char *server; /* the host of the target; the URL has the server name instead, if there is one */
         HttpUrl *url;
-        Proxy *proxy;
-        ProxyControl *proxy_control;
         ProbeRequest *request;
         bool is_repeated;
 
-        Route *route;
+        TargetDial *dial;
         int fd;
         sd_event_source *io;
         TlsClient tls;
@@ -285,7 +282,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         Probe *probe = grpc->probe;
         int r;
 
-        grpc->route = nullptr;
+        grpc->dial = nullptr;
         probe_note_dial(probe, outcome);
         if (outcome->result != DIAL_CONNECTED)
                 return probe_finish_undialled(probe, outcome);
@@ -304,32 +301,19 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
 
 /* Through a proxy, it is always a tunnel, because a proxy forwards only HTTP/1. */
 static void grpc_connect(Grpc *grpc) {
-        Probe *probe = grpc->probe;
-        const RouteOptions options = {
-                .network = probe->context->network,
-                .dial = probe_dial_options(probe),
-                .proxy = grpc->proxy,
-                .deadline_usec = probe->deadline_usec,
-                .patience_usec = probe->patience,
-        };
-
-        grpc->route = route_start(&options, grpc->server, grpc->url->port, on_dialled, grpc);
+        if (target_dial_start(grpc->probe, grpc->server, grpc->url->port, on_dialled, grpc, &grpc->dial) < 0)
+                probe_finish(grpc->probe, OBSERVATION_ABSTAINED, "the proxy is not a valid URL");
 }
 
 /* ---- the probe ---- */
 
 static void grpc_expired(Probe *probe) {
         Grpc *grpc = probe->work;
-        g_autofree char *text = NULL;
 
-        if (grpc->route && !route_awaits_tunnel(grpc->route))
-                return route_expire(grpc->route, on_dialled);
-        if (!grpc->route || proxy_control_is_answered(grpc->proxy_control))
-                return time_out(grpc);
-
-        text = proxy_text(grpc->proxy, "no answer");
-        probe->has_reached = false;
-        probe_finish(probe, OBSERVATION_ABSTAINED, text);
+        if (grpc->dial)
+                target_dial_expire(grpc->dial);
+        else
+                time_out(grpc);
 }
 
 /* Returns why the check cannot be probed, or NULL. */
@@ -337,12 +321,9 @@ static const char *grpc_prepare(Grpc *grpc) {
         const Check *check = grpc->probe->check;
         g_autofree char *url = g_strconcat(check_begins_with_tls(check) ? "https://" : "http://",
                         check->target, GRPC_HEALTH_PATH, NULL);
-        const char *problem;
 
         if (http_url_new(url, &grpc->url) < 0)
                 return "target is not HOST:PORT";
-        if (proxy_is_set(check->proxy) && proxy_new(check->proxy, &grpc->proxy, &problem) < 0)
-                return problem;
         grpc->server = g_strdup(grpc->url->host);
         if (text_is_set(check->server_name) && http_url_set_host(grpc->url, check->server_name) < 0)
                 return "the server name is not a host name";
@@ -363,9 +344,6 @@ static int grpc_start(Probe *probe) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, problem);
                 return 0;
         }
-        if (grpc->proxy)
-                grpc->proxy_control = proxy_control_new(probe->context->network, grpc->proxy,
-                                probe->deadline_usec - probe->timeout / 2, probe->deadline_usec);
         grpc_connect(grpc);
         return 0;
 }
@@ -375,11 +353,9 @@ static void grpc_cancel(Probe *probe) {
 
         if (!grpc)
                 return;
-        (void) route_cancel(grpc->route);
+        (void) target_dial_cancel(grpc->dial);
         grpc_disconnect(grpc);
         (void) g_string_free(grpc->output, /* free_segment= */ TRUE);
-        (void) proxy_control_free(grpc->proxy_control);
-        (void) proxy_free(grpc->proxy);
         (void) probe_request_free(grpc->request);
         (void) http_url_free(grpc->url);
         g_free(grpc->server);

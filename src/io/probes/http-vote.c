@@ -98,31 +98,18 @@ HttpReason http_vote(const HttpFacts *facts) {
         return vote_on_response(facts);
 }
 
-bool http_may_blame_token(HttpReason reason, const HttpFacts *facts, TokenResponse *ret) {
-        const unsigned status = facts->head->status;
-        const bool is_unavailable = status == 408 || status == 429 || status > 500;
-        const bool is_wrong = reason == HTTP_DOWN_RESPONSE || reason == HTTP_DOWN_STATUS;
-        const bool is_unexpected = is_wrong && !facts->expects_status;
-
-        if (facts->end == HTTP_END_TIMEOUT) /* there is no time for another request */
-                return false;
-        if (reason == HTTP_AGAIN_REDIRECTED || (is_unexpected && status / 100 == 3))
-                *ret = TOKEN_IS_REDIRECTED;
-        else if (is_unexpected && (status == 401 || status == 403))
-                *ret = TOKEN_IS_REFUSED;
-        else if (is_wrong && !is_unavailable)
-                *ret = TOKEN_MEETS_FAILURE;
-        else
-                return false;
-        return true;
-}
-
 ObservationResult http_reason_result(HttpReason reason) {
         assert(reason < HTTP_AGAIN_REDIRECTED);
 
         if (reason == HTTP_UP)
                 return OBSERVATION_OK;
         return reason < HTTP_ABSTAIN_UNABLE ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
+}
+
+bool http_reason_judges_response(HttpReason reason) {
+        return reason == HTTP_UP || reason == HTTP_DOWN_STATUS || reason == HTTP_DOWN_RESPONSE ||
+               reason == HTTP_ABSTAIN_WITHOUT_LOGIN || reason == HTTP_ABSTAIN_WITHOUT_TOKEN ||
+               reason == HTTP_AGAIN_REDIRECTED;
 }
 
 bool http_reason_is_answer(HttpReason reason, const HttpFacts *facts) {

@@ -18,7 +18,6 @@
 
 #include "model/observation.h"
 #include "probes/http-response.h"
-#include "probes/token-standing.h"
 
 typedef enum HttpEnd {
         HTTP_END_ORDERLY, /* or the probe had read enough */
@@ -70,8 +69,6 @@ typedef enum HttpReason {
         HTTP_ABSTAIN_CHALLENGE,
         HTTP_ABSTAIN_WITHOUT_LOGIN,
         HTTP_ABSTAIN_WITHOUT_TOKEN,
-        HTTP_ABSTAIN_NEW_TOKEN,
-        HTTP_ABSTAIN_UNPROVEN_LOGIN,
         HTTP_ABSTAIN_DIGEST,
         HTTP_ABSTAIN_HEADER,
         HTTP_ABSTAIN_RESPONSE,
@@ -80,14 +77,13 @@ typedef enum HttpReason {
 
         HTTP_AGAIN_REDIRECTED,
         HTTP_AGAIN_WITH_DIGEST,
-        HTTP_AGAIN_WITH_NEW_TOKEN,
         HTTP_AGAIN_WITHOUT_HTTP2,
         HTTP_AGAIN_WITHOUT_DECODING,
 } HttpReason;
 
 HttpReason http_vote(const HttpFacts *facts);
-/* Whether the request's token may be the cause of that vote. token_decide() then has the last word. */
-bool http_may_blame_token(HttpReason reason, const HttpFacts *facts, TokenResponse *ret);
 ObservationResult http_reason_result(HttpReason reason); /* not for HTTP_AGAIN_* */
+/* Whether it is about what the target has answered, and not about the way there or the transfer. */
+bool http_reason_judges_response(HttpReason reason);
 /* Whether the reason is a failure that no delay of this node can explain. */
 bool http_reason_is_answer(HttpReason reason, const HttpFacts *facts);

@@ -8,6 +8,7 @@
 #include <errno.h>
 
 #include "base/limits.h"
+#include "base/secret.h"
 #include "base/text.h"
 #include "config/condition.h"
 #include "model/to-phrase.h"
@@ -18,12 +19,13 @@
 #include "probes/context.h"
 #include "probes/expectations.h"
 #include "probes/http-excerpt.h"
-#include "probes/http-oauth.h"
 #include "probes/http-response.h"
+#include "probes/http-session.h"
 #include "probes/http-vote.h"
 #include "probes/http2-headers.h"
 #include "probes/probe-request.h"
 #include "probes/proxy-control.h"
+#include "probes/rdap.h"
 #include "probes/server-facts.h"
 
 #define CAUSE_MAX_BYTES 380 /* so that a detail has room for the origin */
@@ -54,7 +56,9 @@ typedef struct Http {
         AddressScope scope;   /* of the address that answered last */
         AddressScope redirected; /* of the present request: see DialOptions */
 
-        HttpOAuth oauth;
+        HttpSession *session; /* NULL: the check does not log in first */
+        Times start;          /* of the probe */
+        bool is_judged;       /* the present response has come in time, and decides the vote */
 
         Route *route;
         Transfer *transfer;
@@ -97,6 +101,12 @@ static bool spares_target(const Check *check, const HttpHead *head) {
                (head->status >= 400 && http_head_value(head, "retry-after"));
 }
 
+static void note_pause(Probe *probe, const HttpHead *head) {
+        probe->spares_target = spares_target(probe->check, head);
+        probe->observation->pause_usec =
+                        rdap_retry_after(http_head_value(head, "retry-after"), (usec_t) g_get_real_time());
+}
+
 static void note_origin(const Http *http) {
         g_autofree char *origin = http->url ? http_url_origin(http->url) : NULL;
 
@@ -104,15 +114,29 @@ static void note_origin(const Http *http) {
                 server_facts_note_origin(http->probe->observation, origin);
 }
 
-/* Frees http. */
+/* May free http. The session decides whether the request has ended the probe. */
+static void hand_to_session(Http *http, ObservationResult result, const Reason *reason) {
+        _cleanup_(secret_freep) char *jar = probe_request_jar(http->request);
+
+        http->stream_timer = sd_event_source_disable_unref(http->stream_timer);
+        http->route = route_cancel(http->route);
+        http->transfer = transfer_free(http->transfer);
+        http_session_take(http->session,
+                        &(HttpSessionReply){ .result = result,
+                                        .reason = reason,
+                                        .status = http->is_judged ? http_response_status(http->response) : 0,
+                                        .end = http->first ? http->url : NULL,
+                                        .jar = jar });
+}
+
+/* Frees http, unless its session asks again. */
 static void http_finish_with(Http *http, ObservationResult result, const Reason *reason) {
         note_origin(http);
         if (http->response && http_response_status(http->response) > 0) {
                 http->probe->observation->http_status = http_response_status(http->response);
                 http->probe->observation->http_version = http_response_head(http->response)->version;
                 http->probe->observation->http_over_tls = http->verified;
-                http->probe->spares_target =
-                                spares_target(http->probe->check, http_response_head(http->response));
+                note_pause(http->probe, http_response_head(http->response));
                 /* A server may echo a secret. A good answer may still turn out to be too slow. */
                 if (!check_has_secret(http->probe->check, /* or_credential= */ true))
                         server_facts_note_headers(
@@ -124,10 +148,13 @@ static void http_finish_with(Http *http, ObservationResult result, const Reason 
                 http->probe->has_reached = false; /* the next probe may have room */
         if (http->probe->reply && http->response)
                 http_response_copy(http->response, http->probe->reply);
-        probe_finish_with(http->probe, result, reason);
+        if (http->session)
+                hand_to_session(http, result, reason);
+        else
+                probe_finish_with(http->probe, result, reason);
 }
 
-/* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
+/* Likewise. Of a redirect it names only the origin, because the path may contain a secret. */
 static void http_finish_as(Http *http, ObservationResult result, ReasonKind kind, const char *detail) {
         g_autofree char *origin = http->origin && *detail ? http_url_origin(http->url) : NULL;
         const bool was_redirected = origin && !g_str_equal(origin, http->origin);
@@ -237,11 +264,29 @@ static void http_repeat(Http *http) {
         http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
 }
 
-static void on_oauth_ready(Probe *probe, bool has_token) {
-        if (has_token)
-                http_repeat(probe->work);
-        else
-                http_ask(probe->work, SCOPE_HOST);
+/* Each request of a session begins at the target again, and only the last one is the response time. */
+static void on_session_asks(Probe *probe, const char *token) {
+        Http *http = probe->work;
+
+        if (http->first) {
+                (void) http_url_free(http->url);
+                http->url = TAKE_PTR(http->first);
+        }
+        g_ptr_array_set_size(http->visited, 0);
+        http->response = http_response_free(http->response);
+        (void) probe_request_free(http->request);
+        http->request = probe_request_new(probe->check);
+        if (token)
+                probe_request_set_token(http->request, token);
+        g_clear_pointer(&http->unable, g_free);
+        g_clear_pointer(&http->failure, g_free);
+        http->is_diverted = false;
+        http->scope = SCOPE_HOST;
+        http->before = http->start;
+        http->discarded = 0;
+        probe->is_answer = false;
+        probe->observation->http_status = 0;
+        http_repeat(http);
 }
 
 /* ---- the vote ---- */
@@ -290,18 +335,11 @@ static ReasonKind kind_of(HttpReason reason, const HttpFacts *facts) {
         }
 }
 
-static const char *name_of_token(const Http *http) {
-        return text_is_set(http->probe->check->login_url) ? "session" : "OAuth token";
-}
-
-/* Frees http. */
-static void doubt_login(Http *http, const char *finding) {
-        g_autofree char *details = g_strconcat(", or the page after it is wrong: ", finding, NULL);
-
-        http_finish_with(http, OBSERVATION_ABSTAINED,
-                        &(Reason){ REASON_TOKEN_REFUSED, .text = "the login was refused",
-                                        .addition = details, .hint = "check --login-data",
-                                        .field = "login_data" });
+static const char *lost_time_words(const Http *http) {
+        if (!http_session_has_logged_in(http->session))
+                return "an earlier request";
+        return text_is_set(http->probe->check->login_url) ? "getting the session"
+                                                          : "getting the OAuth token";
 }
 
 /* finding: of http_response_judge(). ending: how the transfer ended. */
@@ -336,9 +374,6 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
                                         "; check the target and the secret");
                 return g_strconcat(finding ?: "this may be a login page",
                                 "; " WITHHELD "; renew the secret, or enter the final URL", NULL);
-        case HTTP_ABSTAIN_NEW_TOKEN:
-                return g_strdup_printf("status %u for a new %s, which may not be valid yet",
-                                facts->head->status, name_of_token(http));
         case HTTP_ABSTAIN_DIGEST:
                 return g_strdup("the digest login needs an algorithm that quptime lacks; it has MD5 and "
                                 "SHA-256");
@@ -347,9 +382,9 @@ static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *f
                                 "status %u, but quptime cannot read the headers: %s; use a tcp or tls check",
                                 facts->head->status, ending);
         case HTTP_ABSTAIN_LOST_TIME:
-                if (http->oauth.has_waited || http->oauth.has_renewed)
-                        return g_strdup_printf("%s, but getting the %s took part of that time", ending,
-                                        name_of_token(http));
+                if (http->session && !http->avoids_decoding && !http->avoids_http2)
+                        return g_strdup_printf(
+                                        "%s, but %s took part of that time", ending, lost_time_words(http));
                 return g_strconcat(
                                 http->avoids_decoding ? "an unknown Content-Encoding" : "a fault of HTTP/2",
                                 " needs a second request, for which the timeout is too short", NULL);
@@ -377,7 +412,7 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
                 .proxy_is_alive = http->proxy_control && proxy_control_is_answered(http->proxy_control),
                 .proxy_has_refused = forwards && proxy_has_refused(head),
                 .proxy_has_not_reached = forwards && proxy_has_not_reached(head),
-                .lacks_token = http->oauth.problem,
+                .lacks_token = http_session_lack(http->session),
                 .locks_out_browsers = http->http2_headers.fault != HEADER_SOUND,
                 .has_lost_time = has_lost_time(http),
         };
@@ -385,17 +420,20 @@ static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
 
 /* May free http. */
 static void http_conclude(Http *http, const HttpFacts *facts, const char *finding, const char *ending) {
-        const HttpReason reason = http_oauth_weigh(&http->oauth, http_vote(facts), facts, finding);
+        const HttpReason reason = http_vote(facts);
+        const char *location =
+                        facts->head->status / 100 == 3 ? http_head_value(facts->head, "location") : NULL;
         g_autofree char *detail = NULL;
+
+        http->is_judged = facts->end != HTTP_END_TIMEOUT && http_reason_judges_response(reason);
+        if (http->session && location && reason != HTTP_UP)
+                http_session_note_redirect(http->session, http->url, location);
 
         switch (reason) {
         case HTTP_AGAIN_REDIRECTED:
                 return http_redirect(http, finding);
         case HTTP_AGAIN_WITH_DIGEST:
                 return http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
-        case HTTP_AGAIN_WITH_NEW_TOKEN:
-                http->response = http_response_free(http->response);
-                return http_oauth_renew(&http->oauth);
         case HTTP_AGAIN_WITHOUT_HTTP2:
                 http->avoids_http2 = true;
                 return http_repeat(http);
@@ -403,15 +441,13 @@ static void http_conclude(Http *http, const HttpFacts *facts, const char *findin
                 http->avoids_decoding = true;
                 return http_repeat(http);
         case HTTP_ABSTAIN_WITHOUT_TOKEN:
-                return http_oauth_abstain(&http->oauth, http->oauth.problem);
-        case HTTP_ABSTAIN_UNPROVEN_LOGIN:
-                return doubt_login(http, finding);
+                return http_finish_with(http, OBSERVATION_ABSTAINED, http_session_lack(http->session));
         case HTTP_ABSTAIN_PROXY_REFUSES:
         case HTTP_ABSTAIN_PROXY_FAILS:
                 http->probe->has_reached = false;
                 break;
         case HTTP_ABSTAIN_LOST_TIME:
-                if (http->oauth.has_waited) /* an early repeat finds the token kept */
+                if (http_session_has_logged_in(http->session)) /* an early repeat finds the token kept */
                         http->probe->has_reached = false;
                 break;
         default:
@@ -521,7 +557,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 http2_headers_note_stray_line(&http->http2_headers);
         if (!http->avoids_http2)
                 http->suspects_header = transfer_rejects_http2_head(transfer, head);
-        if (head->status >= 300) /* another request may follow */
+        if (head->status >= 300 || http->session) /* another request may follow */
                 probe_request_keep_cookies(http->request, easy);
 
         facts = facts_of(http, end_of(http, transfer, code), head);
@@ -667,6 +703,8 @@ static size_t on_body(char *piece, size_t size, size_t n, void *userdata) {
 
         http->heard_usec = now_boottime();
         note_answer(http);
+        if (http->session)
+                http_session_note_body(http->session, piece, n);
         if (http->excerpt)
                 http_excerpt_feed(http->excerpt, piece, n);
         return wants_more || awaits_excerpt(http) ? n : 0;
@@ -713,8 +751,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         http->route = NULL;
         probe_note_dial(http->probe, outcome);
         if (outcome->result == DIAL_FAILED && *outcome->address && outcome->scope < http->redirected)
-                return probe_finish(http->probe, OBSERVATION_FAILED,
-                                outcome->detail); /* it names the redirect */
+                return http_finish_with(http, OBSERVATION_FAILED,
+                                &(Reason){ .text = (char *) outcome->detail }); /* it names the redirect */
         if (outcome->result != DIAL_CONNECTED)
                 return http_finish_as(
                                 http, probe_result_of_dial(outcome->result), outcome->kind, outcome->detail);
@@ -763,6 +801,7 @@ static void http_ask(Http *http, AddressScope redirected) {
         };
 
         http->before = times_of(probe);
+        http->is_judged = false;
         http->excerpt = http_excerpt_free(http->excerpt);
         http2_headers_clear(&http->http2_headers);
         options.dial.redirected = http->redirected = redirected;
@@ -814,8 +853,8 @@ static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
 static void http_expired(Probe *probe) {
         Http *http = probe->work;
 
-        if (http->oauth.wait)
-                return http_oauth_expire(&http->oauth);
+        if (http_session_is_waiting(http->session))
+                return http_session_expire(http->session);
         if (http->route && !route_awaits_tunnel(http->route))
                 return route_expire(http->route, on_dial_expired);
         time_out(http);
@@ -849,7 +888,6 @@ static int http_start(Probe *probe) {
         probe->work = http;
         http->probe = probe;
         http->request = probe_request_new(probe->check);
-        http->oauth = (HttpOAuth){ .probe = probe, .request = http->request, .ask = on_oauth_ready };
         http->visited = g_ptr_array_new_with_free_func(g_free);
         problem = http_prepare(http);
         if (problem) {
@@ -860,8 +898,9 @@ static int http_start(Probe *probe) {
                 http->proxy_control = proxy_control_new(probe->context->network, http->proxy,
                                 probe->deadline_usec - probe->timeout / 2, probe->deadline_usec);
         if (check_logs_in_first(probe->check)) {
-                http->before = times_of(probe);
-                http_oauth_begin(&http->oauth);
+                http->start = times_of(probe);
+                http->session = http_session_new(probe, on_session_asks);
+                http_session_begin(http->session);
         } else
                 http_ask(http, SCOPE_HOST);
         return 0;
@@ -873,7 +912,7 @@ static void http_cancel(Probe *probe) {
         if (!http)
                 return;
         (void) sd_event_source_disable_unref(http->stream_timer);
-        http_oauth_done(&http->oauth);
+        (void) http_session_free(http->session);
         (void) route_cancel(http->route);
         (void) transfer_free(http->transfer);
         (void) proxy_control_free(http->proxy_control);

@@ -243,14 +243,8 @@ static void on_uplink_judged(void *userdata, bool is_dead) {
 
 /* With all_addresses, the target has accepted the token only if each address has. */
 static void end_login(Probe *probe, ObservationResult result) {
-        usec_t trial_end;
-
-        if (!check_logs_in_first(probe->check) || probe->parent)
-                return;
-        trial_end = token_logins_end_probe(
-                        probe->context->logins, probe->check->id, result, probe->observation->http_status);
-        if (trial_end > probe->due_usec)
-                probe->observation->look_again_usec = trial_end;
+        if (check_logs_in_first(probe->check) && !probe->parent)
+                sessions_end_probe(probe->context->sessions, probe->check->id, result == OBSERVATION_OK);
 }
 
 void probe_finish_with(Probe *probe, ObservationResult result, const Reason *reason) {

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <sys/mman.h>
 
+#include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "probes/http-digest.h"
@@ -72,8 +73,15 @@ void probe_request_set_token(ProbeRequest *request, const char *token) {
                 request->cookies = curl_slist_append(request->cookies, *line) ?: request->cookies;
 }
 
-const char *probe_request_token(const ProbeRequest *request) {
-        return request->left_origin ? NULL : request->token;
+char *probe_request_jar(const ProbeRequest *request) {
+        GString *lines;
+
+        if (!logs_in_with_cookies(request) || !request->token || request->left_origin)
+                return NULL;
+        lines = g_string_new(NULL);
+        for (const struct curl_slist *p = request->cookies; p; p = p->next)
+                g_string_append_printf(lines, "%s%s", lines->len > 0 ? "\n" : "", p->data);
+        return g_string_free(lines, /* free_segment= */ lines->len > OAUTH_TOKEN_MAX_BYTES);
 }
 
 /* RFC 9110 section 15.4 */
@@ -183,13 +191,27 @@ static void add_default(ProbeRequest *request, const char *name, const char *pre
                 g_ptr_array_add(request->lines, g_strconcat(name, prefix, value, NULL));
 }
 
+/* The check names "X-Token", or "Authorization: Token" with a word before the token. */
+static void add_token(ProbeRequest *request) {
+        const char *header = text_is_set(request->check->token_header) ? request->check->token_header
+                                                                       : "Authorization: Bearer";
+        const char *colon = strchrnul(header, ':');
+        g_autofree char *name = g_strdup_printf("%.*s:", (int) (colon - header), header);
+        g_autofree char *word = g_strstrip(g_strdup(*colon ? colon + 1 : ""));
+        g_autofree char *prefix = g_strconcat(" ", word, *word ? " " : "", NULL);
+
+        add_default(request, name, prefix, request->token);
+}
+
 static void add_secret_headers(ProbeRequest *request) {
         const Check *check = request->check;
 
         for (const char *p = check->secret_headers ?: ""; *(p += strspn(p, "\n")); p += strcspn(p, "\n"))
                 g_ptr_array_add(request->lines, g_strndup(p, strcspn(p, "\n")));
-        if ((request->token && !logs_in_with_cookies(request)) || text_is_set(check->bearer))
-                add_default(request, "Authorization:", " Bearer ", request->token ?: check->bearer);
+        if (request->token && !logs_in_with_cookies(request))
+                add_token(request);
+        if (text_is_set(check->bearer))
+                add_default(request, "Authorization:", " Bearer ", check->bearer);
         if (text_is_set(check->user)) {
                 _cleanup_(secret_freep) char *pair = g_strconcat(check->user, ":", check->password, NULL);
                 _cleanup_(secret_freep) char *encoded = g_base64_encode((const guchar *) pair, strlen(pair));

@@ -15,10 +15,12 @@ typedef struct ProbeRequest ProbeRequest;
 ProbeRequest *probe_request_new(const Check *check);     /* borrowed; its credentials are read already */
 ProbeRequest *probe_request_free(ProbeRequest *request); /* after its transfer */
 
-/* Of OAuth or of a login. It is sent like the check's bearer, unless it consists of the login's cookies.
- * Copied. */
+/* Of OAuth or of a login. It is sent as a bearer token or in the check's token_header, unless it consists of
+ * the login's cookies. Copied. */
 void probe_request_set_token(ProbeRequest *request, const char *token);
-const char *probe_request_token(const ProbeRequest *request); /* NULL: the present request has none */
+/* After probe_request_keep_cookies(): the cookies of a login, as the target has left them. NULL: the request
+ * had none, or they are too large. The caller frees. */
+char *probe_request_jar(const ProbeRequest *request);
 
 /* The lines of the headers for a call of gRPC. Borrowed until the next call. */
 const GPtrArray *probe_request_grpc_headers(ProbeRequest *request, bool with_secrets);

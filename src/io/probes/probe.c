@@ -358,6 +358,7 @@ Probe *probe_start_pinned(
         probe->parent = parent;
         probe->is_trial = parent->is_trial;
         probe->is_check_down = parent->is_check_down;
+        probe_set_login_facts(probe, parent->rank, parent->had_verdict);
         probe->pinned_host = host;
         probe->pinned_address = address;
         probe->own_delay = parent->own_delay;
@@ -383,6 +384,11 @@ void probe_set_verified_before(Probe *probe) {
 
 void probe_set_check_down(Probe *probe) {
         probe->is_check_down = true;
+}
+
+void probe_set_login_facts(Probe *probe, unsigned rank, bool had_verdict) {
+        probe->rank = rank;
+        probe->had_verdict = had_verdict;
 }
 
 Probe *probe_cancel(Probe *probe) {
@@ -427,7 +433,7 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         context->units = unit_watches_new(context);
         context->registries = registries_new(context);
         context->tokens = tokens_new(network, WEBHOOK_DEADLINE_USEC);
-        context->logins = token_logins_new(context->tokens);
+        context->sessions = sessions_new(context->tokens);
         context->late_logins = late_logins_new();
         context->last_logins = last_logins_new();
         context->programs = program_queue_new();
@@ -489,18 +495,20 @@ char **probe_context_readings(const ProbeContext *context, const char *check_id)
 void probe_context_outdate(ProbeContext *context, const Check *check) {
         if (check->type == CHECK_DOMAIN)
                 registries_outdate(context->registries, check);
-        token_logins_end_pauses(context->logins, check->id);
-        token_logins_outdate(context->logins, check);
+        sessions_outdate(context->sessions, check);
         late_logins_allow_extra(context->late_logins, check->id);
 }
 
 void probe_context_forget(ProbeContext *context, const char *check_id) {
         (void) g_hash_table_remove(context->readings, check_id);
         unit_watches_forget(context->units, check_id);
-        token_logins_forget(context->logins, check_id);
         late_logins_forget(context->late_logins, check_id);
         last_logins_forget(context->last_logins, check_id);
         program_queue_forget(context->programs, check_id);
+}
+
+void probe_context_end_session(ProbeContext *context, const char *check_id) {
+        sessions_forget(context->sessions, check_id);
 }
 
 ProbeContext *probe_context_free(ProbeContext *context) {
@@ -521,7 +529,7 @@ ProbeContext *probe_context_free(ProbeContext *context) {
         (void) icmp_sockets_free(context->icmp);
         (void) unit_watches_free(context->units);
         (void) registries_free(context->registries);
-        (void) token_logins_free(context->logins);
+        (void) sessions_free(context->sessions);
         (void) tokens_free(context->tokens);
         (void) late_logins_free(context->late_logins);
         (void) last_logins_free(context->last_logins);

@@ -36,8 +36,10 @@ typedef void (*probe_hasten_t)(void *userdata, const char *check_id);
 void probe_context_set_hasten(ProbeContext *context, probe_hasten_t hasten);
 /* The performance data from the check's last probe, or NULL. The caller frees. */
 char **probe_context_readings(const ProbeContext *context, const char *check_id);
-/* Drops what the probes of a check have left behind. */
+/* Drops what the probes of a check have left behind, except its session. That outlasts an edit, with the
+ * pause that protects the account. */
 void probe_context_forget(ProbeContext *context, const char *check_id);
+void probe_context_end_session(ProbeContext *context, const char *check_id);
 /* The next probe of the check does not settle for a stored answer, or for a token that has not worked. */
 void probe_context_outdate(ProbeContext *context, const Check *check);
 
@@ -63,6 +65,8 @@ void probe_set_trial(Probe *probe);
 void probe_set_verified_before(Probe *probe);
 /* Likewise. The cluster has confirmed an outage, so a failed login is not repeated within its pause. */
 void probe_set_check_down(Probe *probe);
+/* Likewise, for verdict/session-probe.h. rank: of this node among the voters */
+void probe_set_login_facts(Probe *probe, unsigned rank, bool had_verdict);
 Probe *probe_cancel(Probe *probe); /* no call-back follows; NULL is fine; returns NULL */
 
 /* One per kind of check. A probe ends by calling probe_finish(). */

@@ -11,6 +11,7 @@
 #include "net/clock.h"
 #include "net/detail.h"
 #include "probes/context.h"
+#include "probes/target-dial.h"
 
 #define GREETING_WAIT_USEC (250 * USEC_PER_MSEC)
 #define LOCKOUT                                                                                             \
@@ -18,7 +19,7 @@
         "max_connect_errors"
 
 typedef struct Tcp {
-        Dial *dial;
+        TargetDial *dial;
         int fd;
         sd_event_source *io, *greeting_timer;
         usec_t connected_usec;
@@ -144,16 +145,16 @@ static int tcp_start(Probe *probe) {
         tcp->match = text_unescape(probe->check->match ?: "", &tcp->match_size);
         if (!tcp->send || !tcp->match)
                 return -EINVAL;
-        if (probe_split_target(probe, &host, &port))
-                tcp->dial = probe_dial(probe, host, port, on_dialled, probe);
-        return 0;
+        if (!probe_split_target(probe, &host, &port))
+                return 0;
+        return target_dial_start(probe, host, port, on_dialled, probe, &tcp->dial);
 }
 
 static void tcp_expired(Probe *probe) {
         Tcp *tcp = probe->work;
 
         if (tcp->dial)
-                dial_expire(tcp->dial, on_dialled);
+                target_dial_expire(tcp->dial);
         else
                 tcp_fail(probe, REASON_TIMEOUT, "connected, but no reply");
 }
@@ -163,7 +164,7 @@ static void tcp_cancel(Probe *probe) {
 
         if (!tcp)
                 return;
-        (void) dial_cancel(tcp->dial);
+        (void) target_dial_cancel(tcp->dial);
         (void) sd_event_source_disable_unref(tcp->io);
         (void) sd_event_source_disable_unref(tcp->greeting_timer);
         (void) close_fd(tcp->fd);

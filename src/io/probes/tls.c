@@ -13,6 +13,7 @@
 #include "net/clock.h"
 #include "probes/context.h"
 #include "probes/starttls.h"
+#include "probes/target-dial.h"
 #include "probes/tls-client.h"
 
 #define REJECTION_WAIT_USEC USEC_PER_SEC
@@ -20,7 +21,7 @@
 typedef struct TlsProbe {
         Probe *probe;
         char *name; /* that the certificate must be for */
-        Dial *dial;
+        TargetDial *dial;
         int fd;
         sd_event_source *io;
 
@@ -194,8 +195,7 @@ static int tls_start(Probe *probe) {
         probe->work = tls = g_new(TlsProbe, 1);
         *tls = (TlsProbe){ .probe = probe, .fd = -EBADF, .reply = g_string_new(NULL) };
         tls->name = g_strdup(text_is_set(check->server_name) ? check->server_name : host);
-        tls->dial = probe_dial(probe, host, port, on_dialled, tls);
-        return 0;
+        return target_dial_start(probe, host, port, on_dialled, tls, &tls->dial);
 }
 
 static void tls_expired(Probe *probe) {
@@ -205,7 +205,7 @@ static void tls_expired(Probe *probe) {
                         "%s: timeout after %s", tls->client.session ? "TLS" : "STARTTLS", limit);
 
         if (tls->dial)
-                return dial_expire(tls->dial, on_dialled);
+                return target_dial_expire(tls->dial);
         if (probe->answered_usec > 0)
                 return tls_pass(tls);
         probe_finish_as(probe, OBSERVATION_FAILED, REASON_TIMEOUT, detail);
@@ -216,7 +216,7 @@ static void tls_cancel(Probe *probe) {
 
         if (!tls)
                 return;
-        (void) dial_cancel(tls->dial);
+        (void) target_dial_cancel(tls->dial);
         (void) sd_event_source_disable_unref(tls->io);
         (void) sd_event_source_disable_unref(tls->rejection_timer);
         tls_client_done(&tls->client);

@@ -243,7 +243,8 @@ static void post_connect(HttpPost *post) {
         http_head_clear(&post->head);
         g_string_truncate(post->body, 0);
         post->n_left = post->content ? strlen(post->content) : 0;
-        post->route = route_start(&route, post->url->host, post->url->port, on_dialled, post);
+        post->route = route_start(
+                        &route, post->options.server ?: post->url->host, post->url->port, on_dialled, post);
 }
 
 /* Once for the connection, and once more for the answer. */

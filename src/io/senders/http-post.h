@@ -31,6 +31,7 @@ typedef struct HttpPostOptions {
         const char *ca;          /* PEM; empty: the CA certificates of the node */
         const char *proxy;       /* model/proxy.h; borrowed for the call, like dns_servers */
         const char *dns_servers; /* as for network_resolver() */
+        const char *server;      /* borrowed; the host to connect to; NULL: that of the URL */
         bool only_connects;      /* success is then ATTEMPT_DELIVERED without a head */
         bool insecure;           /* any certificate is accepted */
         bool keeps_cookies;

@@ -2,7 +2,9 @@
 room_sources = files(
         'command.c',
         'http-post.c',
+        'jwt.c',
         'mail.c',
+        'page-scan.c',
         'reasons.c',
         'redact.c',
         'relay-reply.c',

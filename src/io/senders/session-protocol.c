@@ -7,30 +7,69 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
-#include "net/http-url.h"
+#include "senders/jwt.h"
+#include "senders/page-scan.h"
 #include "senders/webhook-answer.h"
 #include "wire/json-path.h"
 
-HttpRequest *session_request_new(const TokenClient *client) {
+#define LOGIN_REFUSED "the login was refused"
+#define NO_LOGIN_THERE "the URL takes no login"
+
+/* ---- requests ---- */
+
+static HttpRequest *request_new(const char *method, const char *url, const char *body) {
         HttpRequest *request = g_new0(HttpRequest, 1);
 
-        assert(client);
-        assert(client->is_login);
-
-        request->method = g_strdup("POST");
-        request->url = g_strdup(client->url);
-        request->body = g_strdup(client->secret ?: "");
+        request->method = g_strdup(method);
+        request->url = g_strdup(url);
+        request->body = g_strdup(body);
         request->headers = g_ptr_array_new_with_free_func(secret_free_item);
         request->secrets = g_ptr_array_new_with_free_func(secret_free_item);
-        g_ptr_array_add(request->headers,
-                        g_strdup(*request->body == '{' || *request->body == '['
-                                                        ? "Content-Type: application/json"
-                                                        : "Content-Type: "
-                                                          "application/x-www-form-urlencoded"));
-        if (text_is_set(client->token_path))
-                g_ptr_array_add(request->headers, g_strdup("Accept: application/json"));
         return request;
 }
+
+HttpRequest *session_request_new(const TokenClient *client) {
+        HttpRequest *request = request_new("POST", client->url, client->secret ?: "");
+        const bool is_json = *request->body == '{' || *request->body == '[';
+
+        assert(client->is_login);
+
+        g_ptr_array_add(request->headers, g_strconcat("Content-Type: application/",
+                                                          is_json ? "json" : "x-www-form-urlencoded", NULL));
+        if (text_is_set(client->token_path))
+                g_ptr_array_add(request->headers, g_strdup("Accept: application/json"));
+        for (const char *p = client->headers ?: ""; *(p += strspn(p, "\n")); p += strcspn(p, "\n"))
+                g_ptr_array_add(request->headers, g_strndup(p, strcspn(p, "\n")));
+        return request;
+}
+
+/* Returns whether the response is a valid redirect, of the kind that follows a form. */
+static bool find_redirect(const char *url, const HttpHead *head, HttpUrl **ret_from, HttpUrl **ret_to) {
+        const char *location = http_head_value(head, "location");
+
+        return (head->status == 302 || head->status == 303) && location &&
+               http_url_new(url, ret_from) >= 0 &&
+               http_url_follow(*ret_from, location, ret_to, &(const char *){ NULL }) >= 0;
+}
+
+HttpRequest *session_redirect_new(const HttpRequest *login, const HttpHead *head) {
+        _cleanup_(http_url_freep) HttpUrl *from = NULL, *to = NULL;
+        g_autofree char *origin = NULL, *resource = NULL, *url = NULL;
+        HttpRequest *request;
+
+        if (!find_redirect(login->url, head, &from, &to) || !http_url_same_origin(from, to))
+                return NULL;
+        origin = http_url_origin(to);
+        resource = http_url_resource(to);
+        url = g_strconcat(origin, resource, NULL);
+        request = request_new("GET", url, "");
+        g_ptr_array_add(request->headers, g_strdup("Content-Type:")); /* libcurl would add one */
+        for (unsigned i = 1; i < login->headers->len; i++)
+                g_ptr_array_add(request->headers, g_strdup(login->headers->pdata[i]));
+        return request;
+}
+
+/* ---- answers ---- */
 
 static char *path_of(const HttpUrl *url) {
         char *resource = http_url_resource(url);
@@ -39,44 +78,17 @@ static char *path_of(const HttpUrl *url) {
         return resource;
 }
 
-/* NULL: the response is no valid redirect. */
-static char *path_after(const char *from, const char *location) {
-        _cleanup_(http_url_freep) HttpUrl *base = NULL, *next = NULL;
+bool session_paths_equal(const HttpUrl *a, const HttpUrl *b) {
+        g_autofree char *path = path_of(a), *other = path_of(b);
 
-        if (!location || http_url_new(from, &base) < 0 ||
-                        http_url_follow(base, location, &next, &(const char *){ NULL }) < 0)
-                return NULL;
-        return path_of(next);
+        return g_str_equal(path, other);
 }
 
-bool session_is_login_page(const char *login_url, const char *from, const char *location) {
-        _cleanup_(http_url_freep) HttpUrl *login = NULL;
-        g_autofree char *login_path = NULL, *next_path = NULL;
+static bool shows_form_again(const SessionReply *reply, const PageScan *scan) {
+        _cleanup_(http_url_freep) HttpUrl *from = NULL, *to = NULL;
 
-        assert(login_url);
-        assert(from);
-
-        if (http_url_new(login_url, &login) < 0)
-                return false;
-        login_path = path_of(login);
-        next_path = path_after(from, location);
-        return g_strcmp0(login_path, next_path) == 0;
-}
-
-/* A wrong password usually changes one of these: the status, the page to which the user is sent, the number
- * of cookies, or whether the form is shown again. */
-static uint32_t shape_of(const SessionReply *reply) {
-        g_autofree char *page = g_strndup(reply->body, reply->size);
-        g_autofree char *next = path_after(reply->url, http_head_value(reply->head, "location"));
-        const bool has_form =
-                        g_regex_match_simple("type=[\"']?password", page, G_REGEX_RAW | G_REGEX_CASELESS, 0);
-        g_autofree char *shape = NULL;
-        unsigned n_cookies = 1;
-
-        for (const char *p = reply->cookies; *p; p++)
-                n_cookies += *p == '\n';
-        shape = g_strdup_printf("%u %u %d %s", reply->head->status, n_cookies, has_form, next ?: "");
-        return g_str_hash(shape) ?: 1;
+        return scan->has_password_field ||
+               (find_redirect(reply->url, reply->head, &from, &to) && session_paths_equal(from, to));
 }
 
 /* field: the setting that is probably wrong, or NULL */
@@ -95,54 +107,56 @@ static Reason *problem_of(unsigned status, const char *cause, const char *field)
         });
 }
 
-static TokenAnswer refusal(const SessionReply *reply, const char *cause, const char *field) {
-        return (TokenAnswer){ .result = ATTEMPT_NEEDS_EDIT,
-                .problem = problem_of(reply->head->status, cause, field) };
+/* The target is asked all the same, because the answer may be a proxy's outage page. */
+static TokenAnswer without_session(const SessionReply *reply, const char *cause, const char *field) {
+        return (TokenAnswer){
+                .token = g_strdup(""),
+                .lifetime = TOKEN_LIFETIME_DEFAULT_USEC,
+                .is_refused = reply->head->status >= 400 || token_body_is_json(reply->body, reply->size),
+                .problem = problem_of(reply->head->status, cause, field),
+        };
 }
 
-static TokenAnswer judge_token(const SessionReply *reply) {
+/* A token that lasts for a day would hide a broken login for as long. */
+static TokenAnswer judge_token(const SessionReply *reply, usec_t now_realtime_usec) {
         _cleanup_(secret_freep) char *value = json_find_string(reply->token_path, reply->body, reply->size);
         const char *token = value, *fault;
+        usec_t lifetime;
 
         if (!text_is_set(value))
-                return refusal(reply, "the answer has no token at that path, or the password is wrong",
+                return without_session(reply,
+                                "the answer has no token at that path, or the password is wrong",
                                 "login_token");
         if (g_ascii_strncasecmp(value, "Bearer ", strlen("Bearer ")) == 0 && value[strlen("Bearer ")])
                 token += strlen("Bearer ");
         fault = token_text_fault(token);
         if (fault)
-                return refusal(reply, fault, "login_token");
-        return (TokenAnswer){ .token = g_strdup(token), .lifetime = TOKEN_LIFETIME_DEFAULT_USEC };
+                return without_session(reply, fault, "login_token");
+        lifetime = jwt_lifetime(token, reply->head, now_realtime_usec);
+        return (TokenAnswer){ .token = g_strdup(token),
+                .lifetime = MIN(lifetime, TOKEN_LIFETIME_DEFAULT_USEC) };
 }
 
-static TokenAnswer judge_cookies(const SessionReply *reply) {
+static TokenAnswer judge_cookies(const SessionReply *reply, bool is_refused) {
         if (!text_is_set(reply->cookies))
-                return refusal(reply, "the answer sets no cookie", "login_data");
-        return (TokenAnswer){ .token = g_strdup(reply->cookies),
+                return without_session(reply, is_refused ? LOGIN_REFUSED : "the answer sets no cookie",
+                                "login_data");
+        return (TokenAnswer){
+                .token = g_strdup(reply->cookies),
                 .lifetime = TOKEN_LIFETIME_DEFAULT_USEC,
-                .needs_proof = true,
-                .shape = shape_of(reply) };
+                .has_cookies = true,
+                .is_refused = is_refused,
+                .problem = is_refused ? problem_of(reply->head->status, LOGIN_REFUSED, "login_data") : NULL,
+        };
 }
 
-/* During a deployment, a proxy answers 404, or 405 for its static maintenance page. Nothing has judged the
- * password then. Only an API may refuse one with these, and it does so in JSON. */
-static bool has_missed_login(const SessionReply *reply) {
-        const bool is_json = reply->size > 0 && (*reply->body == '{' || *reply->body == '[');
+static TokenAnswer judge_reply(const SessionReply *reply, bool is_form_again, usec_t now_realtime_usec) {
+        const unsigned status = reply->head->status;
 
-        return (reply->head->status == 404 || reply->head->status == 405) && !is_json;
-}
-
-TokenAnswer session_judge(const SessionReply *reply, usec_t now_realtime_usec) {
-        unsigned status;
-
-        assert(reply);
-        assert(reply->head);
-
-        status = reply->head->status;
         if (status / 100 == 2 && reply->token_path)
-                return judge_token(reply);
+                return judge_token(reply, now_realtime_usec);
         if (!reply->token_path && (status / 100 == 2 || status == 302 || status == 303))
-                return judge_cookies(reply);
+                return judge_cookies(reply, is_form_again);
         if (status == 408 || status == 425 || status == 429 || status >= 500)
                 return (TokenAnswer){
                         .result = ATTEMPT_RETRY,
@@ -151,8 +165,41 @@ TokenAnswer session_judge(const SessionReply *reply, usec_t now_realtime_usec) {
                                                                : 0,
                         .problem = problem_of(status, /* cause= */ NULL, /* field= */ NULL),
                 };
+        if (token_server_is_missing(status, reply->body, reply->size))
+                return (TokenAnswer){ .result = ATTEMPT_RETRY,
+                        .is_missing = true,
+                        .problem = problem_of(status, NO_LOGIN_THERE, "login_url") };
         if (status < 400 || status == 404 || status == 405)
-                return (TokenAnswer){ .result = has_missed_login(reply) ? ATTEMPT_RETRY : ATTEMPT_NEEDS_EDIT,
-                        .problem = problem_of(status, "the URL takes no login", "login_url") };
-        return refusal(reply, "the login was refused", "login_data");
+                return without_session(reply, NO_LOGIN_THERE, "login_url");
+        return without_session(reply, LOGIN_REFUSED, "login_data");
+}
+
+TokenAnswer session_judge(const SessionReply *reply, usec_t now_realtime_usec) {
+        assert(reply);
+        assert(reply->head);
+
+        PageScan scan = {};
+
+        page_scan_feed(&scan, reply->body, reply->size);
+        const bool is_form_again = shows_form_again(reply, &scan);
+        TokenAnswer answer = judge_reply(reply, is_form_again, now_realtime_usec);
+
+        if (is_form_again && answer.token && !*answer.token)
+                answer.is_refused = true;
+        answer.status = reply->head->status;
+        answer.page = page_scan_digest(&scan, answer.status);
+        answer.shows_form = scan.has_password_field;
+        return answer;
+}
+
+/* The login has judged the password already. If a failure of the next page counted as an outage, the node
+ * would send a wrong password again within seconds. That page may be the target's own, so its looks prove
+ * nothing. */
+void session_judge_redirect(TokenAnswer *login, const TokenAnswer *next) {
+        login->status = next->status;
+        if (!next->shows_form)
+                return;
+        (void) reason_free(login->problem);
+        login->problem = problem_of(next->status, LOGIN_REFUSED, "login_data");
+        login->is_refused = true;
 }

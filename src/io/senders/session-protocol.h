@@ -6,6 +6,7 @@
  *
  * No reason quotes the answer, because it may repeat the password. */
 
+#include "net/http-url.h"
 #include "senders/token-protocol.h"
 
 /* The secret of the client is the body. */
@@ -21,5 +22,10 @@ typedef struct SessionReply {
 } SessionReply;
 TokenAnswer session_judge(const SessionReply *reply, usec_t now_realtime_usec);
 
-/* Whether the Location of a response to `from` has the path of the login. */
-bool session_is_login_page(const char *login_url, const char *from, const char *location);
+/* Some applications set their cookie only on the page to which the login redirects. Returns the request for
+ * that page, or NULL if the answer is no redirect within the origin of the login. */
+HttpRequest *session_redirect_new(const HttpRequest *login, const HttpHead *head);
+/* If that page has set no cookie either: adds to the answer of the login what the page has shown. */
+void session_judge_redirect(TokenAnswer *login, const TokenAnswer *next);
+
+bool session_paths_equal(const HttpUrl *a, const HttpUrl *b);

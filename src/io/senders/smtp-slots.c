@@ -24,6 +24,7 @@ struct SmtpSlot {
         void *userdata;
         Reason *problem;
         bool is_taken;
+        bool is_for_customer;
 
         /* after the release */
         int fd;
@@ -51,15 +52,15 @@ static bool is_same_server(const SmtpSlot *a, const SmtpSlot *b) {
 }
 
 static bool has_room(const SmtpSlot *slot) {
+        const unsigned most = slot->is_for_customer ? MAIL_CONNECTIONS_MAX - 1 : MAIL_CONNECTIONS_MAX;
         unsigned n = 0;
 
-        for (const GList *link = slot->slots->all.head; link && n < MAIL_CONNECTIONS_MAX;
-                        link = link->next) {
+        for (const GList *link = slot->slots->all.head; link && n < most; link = link->next) {
                 const SmtpSlot *other = link->data;
 
                 n += other->is_taken && is_same_server(slot, other);
         }
-        return n < MAIL_CONNECTIONS_MAX;
+        return n < most;
 }
 
 /* One slot in each turn, because its call-back may change the queue. */
@@ -114,7 +115,8 @@ SmtpSlots *smtp_slots_free(SmtpSlots *slots) {
 
 /* ---- one slot ---- */
 
-SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, smtp_slot_ready_t ready, void *userdata) {
+SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, bool is_for_customer,
+                smtp_slot_ready_t ready, void *userdata) {
         SmtpSlot *slot = g_new0(SmtpSlot, 1);
 
         assert(slots);
@@ -124,6 +126,7 @@ SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, smtp_slot_read
         slot->link.data = slot;
         slot->slots = slots;
         slot->server = g_strdup(server);
+        slot->is_for_customer = is_for_customer;
         slot->ready = ready;
         slot->userdata = userdata;
         slot->fd = -1;

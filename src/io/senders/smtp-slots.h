@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* At most MAIL_CONNECTIONS_MAX mails talk to one mail server at a time. The others wait, in order. */
+/* At most MAIL_CONNECTIONS_MAX mails talk to one mail server at a time. The others wait, in order. A mail
+ * to a customer never takes the last connection, so the provider's mails pass it. */
 
 #include <systemd/sd-event.h>
 
@@ -17,7 +18,8 @@ int smtp_slots_new(sd_event *event, SmtpSlots **ret);
 SmtpSlots *smtp_slots_free(SmtpSlots *slots); /* after all slots were released */
 
 /* server: host and port, copied. ready is called once, and never from within. */
-SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, smtp_slot_ready_t ready, void *userdata);
+SmtpSlot *smtp_slot_request(SmtpSlots *slots, const char *server, bool is_for_customer,
+                smtp_slot_ready_t ready, void *userdata);
 /* The server is silent. The mails that wait for it get this problem, instead of one timeout after
  * another. */
 void smtp_slot_dismiss_waiting(SmtpSlot *slot, const Reason *problem);

@@ -297,7 +297,7 @@ static void smtp_queue(Smtp *smtp) {
         const Alert *alert = smtp->sending->alert;
         g_autofree char *server = address_join(alert->smtp_host, (uint16_t) alert_smtp_port(alert));
 
-        smtp->slot = smtp_slot_request(context->mail_slots, server, on_slot, smtp);
+        smtp->slot = smtp_slot_request(context->mail_slots, server, alert->customer, on_slot, smtp);
         /* a little longer than the mails before it need to find that the server is silent */
         if (arm(smtp, context->mail_deadline_usec + MAIL_CLOSE_USEC) < 0)
                 smtp_finish(smtp, ATTEMPT_UNREACHED, REASON_NO_MEMORY);

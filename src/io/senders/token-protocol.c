@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "senders/token-protocol.h"
 
-#include <json-glib/json-glib.h>
 #include <string.h>
 
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "senders/jwt.h"
 #include "senders/redact.h"
 #include "senders/webhook-answer.h"
 #include "wire/codec.h"
@@ -20,6 +20,20 @@
  * finds the pause ended and asks for the token, and the next one uses it. */
 #define PAUSE_MAX_USEC (40 * USEC_PER_SEC)
 #define PAUSE_ASKED_MAX_USEC (15 * USEC_PER_MINUTE) /* if the server has asked for one */
+
+/* Only the last part can contain a line break or a tab. */
+char *token_client_key(const TokenClient *client) {
+        g_autofree char *params = client->params ? g_strjoinv("\t", (char **) client->params) : NULL;
+        g_autofree char *secret = g_compute_checksum_for_string(G_CHECKSUM_SHA256, client->secret ?: "", -1);
+        g_autofree char *headers =
+                        g_compute_checksum_for_string(G_CHECKSUM_SHA256, client->headers ?: "", -1);
+        _cleanup_(secret_freep) char *all = g_strjoin("\n", client->url, client->id ?: "",
+                        client->scope ?: "", params ?: "", secret, client->token_path ?: "", headers,
+                        client->server ?: "", client->insecure ? "insecure" : "", client->proxy ?: "",
+                        client->dns_servers ?: "", client->ca ?: "", NULL);
+
+        return g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
+}
 
 TokenTimes token_times(usec_t now_usec, usec_t lifetime) {
         const usec_t end = now_usec + lifetime - MIN(lifetime / 10, MARGIN_MAX_USEC);
@@ -46,10 +60,8 @@ usec_t token_pause_after(const TokenAnswer *answer, usec_t previous, bool is_log
                                            : MIN(answer->retry_after_usec, PAUSE_ASKED_MAX_USEC);
         const usec_t wanted = MAX(2 * previous, answer->retry_after_usec);
 
-        if (is_login && is_open_ended)
-                return SESSION_PAUSE_USEC;
-        if (is_login && answer->result == ATTEMPT_NEEDS_EDIT)
-                return previous < SESSION_FIRST_PAUSE_USEC ? SESSION_FIRST_PAUSE_USEC : SESSION_PAUSE_USEC;
+        if (is_login && is_open_ended) /* it may be the answer to too many wrong passwords */
+                return PAUSE_ASKED_MAX_USEC;
         return CLAMP(wanted, PAUSE_MIN_USEC, MAX(asked, PAUSE_MAX_USEC));
 }
 
@@ -109,12 +121,23 @@ HttpRequest *token_http_request_new(const TokenClient *client, bool uses_basic) 
 
 /* ---- the answer ---- */
 
-/* NULL if the body is no JSON object. */
-static JsonObject *parse_object(JsonParser *parser, const char *body, size_t size) {
+bool token_body_is_json(const char *body, size_t size) {
+        size_t n_blanks = 0;
+
+        while (n_blanks < size && g_ascii_isspace(body[n_blanks]))
+                n_blanks++;
+        return n_blanks < size && (body[n_blanks] == '{' || body[n_blanks] == '[');
+}
+
+bool token_server_is_missing(unsigned status, const char *body, size_t size) {
+        return (status == 404 || status == 405) && !token_body_is_json(body, size);
+}
+
+JsonObject *token_parse_object(JsonParser *parser, const char *text, size_t size) {
         JsonNode *root;
 
-        if (json_guard(body, size, NULL) < 0 ||
-                        !json_parser_load_from_data(parser, body, (gssize) size, NULL))
+        if (json_guard(text, size, NULL) < 0 ||
+                        !json_parser_load_from_data(parser, text, (gssize) size, NULL))
                 return NULL;
         root = json_parser_get_root(parser);
         return root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
@@ -126,8 +149,8 @@ static const char *string_member(JsonObject *object, const char *name) {
         return node && JSON_NODE_HOLDS_VALUE(node) ? json_node_get_string(node) : NULL;
 }
 
-/* Microsoft's older endpoint writes the number as a string. */
-static usec_t lifetime_of(JsonObject *json) {
+/* Microsoft's older endpoint writes the number as a string. USEC_INFINITY: the answer has none. */
+static usec_t stated_lifetime(JsonObject *json) {
         JsonNode *node = json_object_get_member(json, "expires_in");
         const GType type = node ? json_node_get_value_type(node) : G_TYPE_INVALID;
         double usec;
@@ -137,8 +160,15 @@ static usec_t lifetime_of(JsonObject *json) {
         else if (type == G_TYPE_INT64 || type == G_TYPE_DOUBLE)
                 usec = json_node_get_double(node) * (double) USEC_PER_SEC;
         else
-                return TOKEN_LIFETIME_DEFAULT_USEC;
+                return USEC_INFINITY;
         return usec > 0 ? (usec_t) MIN(usec, (double) TOKEN_LIFETIME_MAX_USEC) : 0;
+}
+
+static usec_t lifetime_of(JsonObject *json, const HttpHead *head, usec_t now_realtime_usec) {
+        const usec_t own = jwt_lifetime(string_member(json, "access_token"), head, now_realtime_usec);
+        const usec_t lifetime = MIN(stated_lifetime(json), own);
+
+        return lifetime == USEC_INFINITY ? TOKEN_LIFETIME_DEFAULT_USEC : lifetime;
 }
 
 const char *token_text_fault(const char *token) {
@@ -239,17 +269,18 @@ static Reason *problem_of(const HttpRequest *request, unsigned status, JsonObjec
 TokenAnswer token_judge(const HttpRequest *request, const HttpHead *head, const char *body, size_t size,
                 usec_t now_realtime_usec) {
         g_autoptr(JsonParser) parser = json_parser_new();
-        JsonObject *json = parse_object(parser, body, size);
+        JsonObject *json = token_parse_object(parser, body, size);
         TokenAnswer answer = { .result = ATTEMPT_NEEDS_EDIT };
 
         if (json && is_success(head->status) && !token_fault(json))
                 return (TokenAnswer){ .token = g_strdup(string_member(json, "access_token")),
-                        .lifetime = lifetime_of(json) };
+                        .lifetime = lifetime_of(json, head, now_realtime_usec) };
 
         if (is_temporary(head->status, json)) {
                 answer.result = ATTEMPT_RETRY;
                 answer.retry_after_usec = head->value ? webhook_wait(head->value, now_realtime_usec) : 0;
         }
+        answer.is_missing = token_server_is_missing(head->status, body, size);
         answer.rejects_client = rejects_client(head->status, json);
         answer.problem = problem_of(request, head->status, json);
         return answer;

@@ -3,6 +3,8 @@
 
 /* The request and the answer of OAuth's client credentials grant (RFC 6749 sections 4.4 and 5). No I/O. */
 
+#include <json-glib/json-glib.h>
+
 #include "model/reason.h"
 #include "net/http-head.h"
 #include "senders/sender.h"
@@ -17,12 +19,6 @@
 #define TOKEN_LIFETIME_MAX_USEC (30 * USEC_PER_DAY)
 #define TOKEN_LIFETIME_DEFAULT_USEC (10 * USEC_PER_MINUTE) /* if the server names none */
 
-/* After a password that may have been wrong. Many applications lock an account after five. */
-#define SESSION_PAUSE_USEC (15 * USEC_PER_MINUTE)
-/* The first refusal may be a 403 for the whole site during a deployment. This pause ends before CANNOT
- * PROBE. */
-#define SESSION_FIRST_PAUSE_USEC (5 * USEC_PER_MINUTE)
-
 /* The settings of an alert or a check that lead to a token. All are borrowed. */
 typedef struct TokenClient {
         const char *url, *id, *scope;
@@ -34,13 +30,17 @@ typedef struct TokenClient {
         /* senders/session-protocol.h instead of OAuth */
         bool is_login;
         const char *token_path; /* empty: the cookies of the answer are the token */
+        const char *headers;    /* further ones, each with a line break; they may be secret; may be NULL */
+        const char *server;     /* as in HttpPostOptions */
         bool insecure;
 } TokenClient;
+/* Equal for equal clients, and no secret. The caller frees. */
+char *token_client_key(const TokenClient *client);
 
 /* CLOCK_BOOTTIME */
 typedef struct TokenTimes {
         usec_t issued;
-        usec_t renewal; /* from then on, its successor is requested */
+        usec_t renewal; /* from then on, a mail gets a new one */
         usec_t end;     /* of its use */
 } TokenTimes;
 /* Near the end of the lifetime, there is some time for a token server that fails, and a margin for clocks:
@@ -51,18 +51,24 @@ typedef struct TokenTimes {
 TokenTimes token_times(usec_t now_usec, usec_t lifetime);
 
 typedef struct TokenAnswer {
-        /* Printable ASCII of at most OAUTH_TOKEN_MAX_BYTES, or cookies. NULL: the request failed. */
+        /* Printable ASCII of at most OAUTH_TOKEN_MAX_BYTES, or cookies. NULL: the request has failed.
+         * Empty: a login has answered without a session, and `problem` says how. */
         char *token;
         usec_t lifetime;
-        TokenTimes times; /* set by senders/tokens.h */
-        bool needs_proof; /* a wrong password may get cookies too, so only the target can tell */
-        uint32_t shape;   /* with cookies: equal for answers that look alike, and never 0 */
+        TokenTimes times; /* set by senders/tokens.h, like the next */
+        usec_t request;   /* when it began */
+        bool has_cookies;
+        bool is_refused; /* a login has answered as it does for a wrong password, and `problem` says how */
+        bool shows_form; /* the answer of a login has a password field */
+        unsigned status; /* of that answer */
+        uint32_t page;   /* its digest, as in senders/page-scan.h */
 
         /* without a token */
         AttemptResult result;
         usec_t retry_after_usec;
         Reason *problem;     /* without secrets */
         Reason *outage;      /* set by senders/tokens.h: the vote, if no user could have got a token */
+        bool is_missing;     /* see token_server_is_missing() */
         bool rejects_client; /* perhaps only because of where the secret was */
 } TokenAnswer;
 void token_answer_clear(TokenAnswer *answer);
@@ -71,6 +77,12 @@ bool token_answer_is_refusal(const TokenAnswer *answer);
 /* How long checks leave the token server alone after this failure. previous: that pause after the failure
  * before it, or 0. */
 usec_t token_pause_after(const TokenAnswer *answer, usec_t previous, bool is_login);
+/* During a deployment, a proxy answers 404, or 405 for its static maintenance page. Nothing has judged the
+ * secret then. Only an API may refuse one with these, and it does so in JSON. */
+bool token_server_is_missing(unsigned status, const char *body, size_t size);
+bool token_body_is_json(const char *body, size_t size);
+/* NULL if the text is no JSON object. The parser owns the result. */
+JsonObject *token_parse_object(JsonParser *parser, const char *text, size_t size);
 /* Why the token cannot be sent in a header, or NULL. */
 const char *token_text_fault(const char *token);
 

@@ -17,6 +17,8 @@ struct Tokens {
         usec_t limit_usec;
         GQueue entries;
         GHashTable *basic_logins; /* the Entry.login of each client that needs basic authentication */
+        token_keeper_t keeper;
+        void *keeper_data;
 };
 
 /* Exists while it has a token, a failure or a request. */
@@ -26,11 +28,12 @@ typedef struct Entry {
         char *key;    /* see token_client_key() */
         Alert *alert; /* NULL: of checks */
         char *login;  /* the URL and the ID */
-        char *ca, *proxy, *dns_servers;
+        char *ca, *proxy, *dns_servers, *server;
         bool is_login, insecure;
         char *token_path; /* NULL: none */
 
-        Token token;
+        char *token; /* only of an alert */
+        TokenTimes times;
         sd_event_source *expiry;
 
         TokenFailure failure;
@@ -38,10 +41,11 @@ typedef struct Entry {
 
         HttpRequest *request;
         usec_t request_began;
-        bool is_needed; /* the request is no renewal in the background */
+        bool is_needed; /* a caller has waited for the request */
         bool uses_basic;
-        HttpRequest *other_request; /* with the other method; NULL: it is not to be tried */
-        Reason *first_problem;      /* once it is tried */
+        HttpRequest *other_request;  /* with the other method; NULL: it is not to be tried */
+        Reason *first_problem;       /* once it is tried */
+        TokenAnswer before_redirect; /* of a login, while its redirect is followed */
         HttpPost *post;
         GQueue waits;
 } Entry;
@@ -52,18 +56,6 @@ struct TokenWait {
         token_done_t done;
         void *userdata;
 };
-
-/* Only the last part can contain a line break or a tab. */
-char *token_client_key(const TokenClient *client) {
-        g_autofree char *params = client->params ? g_strjoinv("\t", (char **) client->params) : NULL;
-        g_autofree char *secret = g_compute_checksum_for_string(G_CHECKSUM_SHA256, client->secret ?: "", -1);
-        _cleanup_(secret_freep) char *all = g_strjoin("\n", client->url, client->id ?: "",
-                        client->scope ?: "", params ?: "", secret, client->token_path ?: "",
-                        client->insecure ? "insecure" : "", client->proxy ?: "", client->dns_servers ?: "",
-                        client->ca ?: "", NULL);
-
-        return g_compute_checksum_for_string(G_CHECKSUM_SHA256, all, -1);
-}
 
 static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
         Entry *entry = g_new0(Entry, 1);
@@ -76,6 +68,7 @@ static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
         entry->ca = g_strdup(client->ca);
         entry->proxy = g_strdup(client->proxy);
         entry->dns_servers = g_strdup(client->dns_servers);
+        entry->server = g_strdup(client->server);
         entry->is_login = client->is_login;
         entry->insecure = client->insecure;
         entry->token_path = text_is_set(client->token_path) ? g_strdup(client->token_path) : NULL;
@@ -84,7 +77,7 @@ static Entry *entry_new(Tokens *tokens, const TokenClient *client) {
 }
 
 static void entry_forget_token(Entry *entry) {
-        entry->token.text = secret_free(entry->token.text);
+        entry->token = secret_free(entry->token);
         entry->expiry = sd_event_source_disable_unref(entry->expiry);
 }
 
@@ -100,6 +93,7 @@ static void entry_end_request(Entry *entry) {
         entry->request = http_request_free(entry->request);
         entry->other_request = http_request_free(entry->other_request);
         entry->first_problem = reason_free(entry->first_problem);
+        token_answer_clear(&entry->before_redirect);
 }
 
 static void entry_free(Entry *entry) {
@@ -113,12 +107,13 @@ static void entry_free(Entry *entry) {
         g_free(entry->ca);
         (void) secret_free(entry->proxy);
         g_free(entry->dns_servers);
+        g_free(entry->server);
         g_free(entry->token_path);
         g_free(entry);
 }
 
 static void entry_free_if_idle(Entry *entry) {
-        if (!entry->token.text && !entry->failure.problem && !entry->post)
+        if (!entry->token && !entry->failure.problem && !entry->post)
                 entry_free(entry);
 }
 
@@ -148,26 +143,18 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-static usec_t end_of(const Token *token) {
-        return token->needs_proof ? token->times.issued + SESSION_PAUSE_USEC : token->times.end;
-}
-
-static void entry_keep(Entry *entry, const TokenAnswer *answer, bool was_awaited) {
-        Token token = {
-                .times = answer->times,
-                .was_awaited = was_awaited,
-                .replaced = was_awaited && entry->token.text ? answer->times.issued : entry->token.replaced,
-                .needs_proof = answer->needs_proof,
-                .shape = answer->shape,
-        };
+static void entry_keep(Entry *entry, const TokenAnswer *answer) {
+        const Tokens *tokens = entry->tokens;
 
         entry_forget_failure(entry);
         entry_forget_token(entry);
-        if (sd_event_add_time(entry->tokens->network->event, &entry->expiry, CLOCK_BOOTTIME, end_of(&token),
+        if (tokens->keeper)
+                return tokens->keeper(tokens->keeper_data, entry->key, answer);
+        if (sd_event_add_time(tokens->network->event, &entry->expiry, CLOCK_BOOTTIME, answer->times.end,
                             10 * USEC_PER_MSEC, on_expired, entry) < 0)
                 return;
-        token.text = g_strdup(answer->token);
-        entry->token = token;
+        entry->token = g_strdup(answer->token);
+        entry->times = answer->times;
 }
 
 static int on_failure_end(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -192,7 +179,8 @@ static void entry_note_failure(Entry *entry, const TokenAnswer *answer) {
                 .problem = reason_copy(answer->problem),
                 .outage = answer->outage ? reason_copy(answer->outage) : NULL,
                 .is_temporary = answer->result != ATTEMPT_NEEDS_EDIT,
-                .is_refusal = token_answer_is_refusal(answer),
+                .is_refusal = token_answer_is_refusal(answer) && !answer->is_missing,
+                .is_missing = answer->is_missing,
                 .pause = pause,
                 .pause_end = now + pause,
                 .request = entry->request_began,
@@ -217,14 +205,14 @@ static Reason *problem_without_answer(const Entry *entry, const Reason *cause) {
 
 /* The same failures as those for which a target is down. The reason has none of the server's words, because
  * these often contain the ID of a request, and votes are grouped by their reasons. */
-static Reason *outage_of(const Entry *entry, const HttpPostOutcome *outcome) {
+static Reason *outage_of(const Entry *entry, const HttpPostOutcome *outcome, bool is_missing) {
         const Reason *cause = outcome->reason;
         g_autofree char *host = NULL, *details = NULL;
         Reason outage = { .text = SESSION_PROBLEM };
 
         (void) text_split_url(entry->request->url, NULL, &host, &(const char *){ NULL });
         if (outcome->head) {
-                if (outcome->head->status < 500)
+                if (outcome->head->status < 500 && !is_missing)
                         return NULL;
                 outage.kind = REASON_NO_TOKEN;
                 outage.status = outcome->head->status;
@@ -266,7 +254,7 @@ static void entry_answer(Entry *entry, const TokenAnswer *answer) {
                 ((TokenWait *) link->data)->queue = &waits;
         entry_end_request(entry);
         if (answer->token)
-                entry_keep(entry, answer, /* was_awaited= */ waits.head);
+                entry_keep(entry, answer);
         else if (!entry->alert)
                 entry_note_failure(entry, answer);
         entry_free_if_idle(entry);
@@ -285,6 +273,7 @@ static int entry_post(Entry *entry) {
                                              .ca = entry->ca,
                                              .proxy = entry->proxy,
                                              .dns_servers = entry->dns_servers,
+                                             .server = entry->server,
                                              .insecure = entry->insecure,
                                              .keeps_cookies = entry->is_login && !entry->token_path,
                                              .request = entry->request,
@@ -331,21 +320,52 @@ static TokenTimes times_of(const Entry *entry, const TokenAnswer *answer) {
         return token_times(now_boottime(), needs_default ? TOKEN_LIFETIME_DEFAULT_USEC : answer->lifetime);
 }
 
+/* Returns whether the request continues. It then has taken the answer. */
+static bool entry_follow_redirect(Entry *entry, const HttpPostOutcome *outcome, TokenAnswer *answer) {
+        const bool lacks_cookie =
+                        answer->token && !*answer->token && !answer->is_refused && !entry->token_path;
+        HttpRequest *next = lacks_cookie ? session_redirect_new(entry->request, outcome->head) : NULL;
+
+        if (!next)
+                return false;
+        entry_end_request(entry);
+        entry->request = next;
+        if (entry_post(entry) < 0)
+                return false;
+        entry->before_redirect = *answer;
+        *answer = (TokenAnswer){};
+        return true;
+}
+
+static void entry_end_redirect(Entry *entry, TokenAnswer *answer) {
+        if (text_is_set(answer->token))
+                return;
+        session_judge_redirect(&entry->before_redirect, answer);
+        token_answer_clear(answer);
+        *answer = entry->before_redirect;
+        entry->before_redirect = (TokenAnswer){};
+}
+
 static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         Entry *entry = userdata;
         _cleanup_(token_answer_clear) TokenAnswer answer = answer_of(entry, outcome);
 
+        if (entry->before_redirect.token)
+                entry_end_redirect(entry, &answer);
+        else if (entry_follow_redirect(entry, outcome, &answer))
+                return;
         if (answer.rejects_client && entry->other_request &&
                         entry_try_other_method(entry, answer.problem) >= 0)
                 return;
         if (!answer.token) {
                 add_first_problem(entry, &answer);
-                answer.outage = outage_of(entry, outcome);
+                answer.outage = outage_of(entry, outcome, answer.is_missing);
         } else if (entry->uses_basic)
                 g_hash_table_add(entry->tokens->basic_logins, g_strdup(entry->login));
         else
                 g_hash_table_remove(entry->tokens->basic_logins, entry->login);
         answer.times = times_of(entry, &answer);
+        answer.request = entry->request_began;
         entry_answer(entry, &answer);
 }
 
@@ -386,71 +406,49 @@ Tokens *tokens_free(Tokens *tokens) {
         return NULL;
 }
 
-const char *tokens_find(const Tokens *tokens, const TokenClient *client) {
-        const Entry *entry = entry_find(tokens, client);
-
-        return entry && now_boottime() < entry->token.times.renewal ? entry->token.text : NULL;
+void tokens_set_keeper(Tokens *tokens, token_keeper_t keeper, void *userdata) {
+        tokens->keeper = keeper;
+        tokens->keeper_data = userdata;
 }
 
-static bool entry_is_due(const Entry *entry, const Token *token, usec_t now) {
-        if (entry->post || now < entry->failure.pause_end || (token && token->needs_proof))
-                return false;
-        return token ? now >= token->times.renewal || entry->failure.problem : entry->failure.is_temporary;
-}
-
-const Token *tokens_find_and_renew(Tokens *tokens, const TokenClient *client) {
-        Entry *entry = entry_find(tokens, client);
-        const usec_t now = now_boottime();
-        const Token *token =
-                        entry && entry->token.text && now < end_of(&entry->token) ? &entry->token : NULL;
-
-        if (entry && entry_is_due(entry, token, now))
-                (void) entry_begin_request(entry, client); /* the next caller tries again */
-        return token;
-}
-
-const TokenFailure *tokens_failure(const Tokens *tokens, const TokenClient *client) {
-        const Entry *entry = entry_find(tokens, client);
+const TokenFailure *tokens_failure(const Tokens *tokens, const char *key) {
+        const Entry *entry = entry_find_by_key(tokens, key, /* alert= */ NULL);
 
         return entry && entry->failure.problem ? &entry->failure : NULL;
 }
 
-usec_t tokens_replaced(const Tokens *tokens, const TokenClient *client) {
-        const Entry *entry = entry_find(tokens, client);
-
-        return entry ? entry->token.replaced : 0;
-}
-
-usec_t tokens_unanswered(const Tokens *tokens, const TokenClient *client) {
-        const Entry *entry = entry_find(tokens, client);
+usec_t tokens_unanswered(const Tokens *tokens, const char *key) {
+        const Entry *entry = entry_find_by_key(tokens, key, /* alert= */ NULL);
 
         return entry && entry->post && http_post_is_connected(entry->post) ? entry->request_began : 0;
 }
 
-uint32_t tokens_prove(Tokens *tokens, const char *client_key, usec_t issued) {
-        Entry *entry = entry_find_by_key(tokens, client_key, /* alert= */ NULL);
-
-        if (!entry || entry->token.times.issued != issued)
-                return 0;
-        entry->token.needs_proof = false;
-        return entry->token.shape;
-}
-
-void tokens_end_pause(Tokens *tokens, const char *client_key) {
-        Entry *entry = entry_find_by_key(tokens, client_key, /* alert= */ NULL);
+void tokens_end_pause(Tokens *tokens, const char *key) {
+        Entry *entry = entry_find_by_key(tokens, key, /* alert= */ NULL);
 
         if (!entry)
                 return;
-        if (entry->token.needs_proof)
-                entry_forget_token(entry);
         entry_forget_failure(entry);
         entry_free_if_idle(entry);
+}
+
+void tokens_retry(Tokens *tokens, const TokenClient *client) {
+        Entry *entry = entry_find(tokens, client);
+
+        if (entry && !entry->post && now_boottime() >= entry->failure.pause_end)
+                (void) entry_begin_request(entry, client); /* the next caller tries again */
+}
+
+const char *tokens_find(const Tokens *tokens, const TokenClient *client) {
+        const Entry *entry = entry_find(tokens, client);
+
+        return entry && now_boottime() < entry->times.renewal ? entry->token : NULL;
 }
 
 void tokens_drop(Tokens *tokens, const TokenClient *client, const char *token) {
         Entry *entry = entry_find(tokens, client);
 
-        if (!entry || g_strcmp0(entry->token.text, token) != 0)
+        if (!entry || g_strcmp0(entry->token, token) != 0)
                 return;
         entry_forget_token(entry);
         entry_free_if_idle(entry);

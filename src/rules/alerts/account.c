@@ -5,6 +5,7 @@
 
 #include "alerts/excuse.h"
 #include "cluster/silent.h"
+#include "model/path.h"
 #include "verdict/pace.h"
 
 static inline bool is_open_outage(const Incident *incident) {
@@ -350,7 +351,7 @@ void account_close(Incident *incident, const Transition *end) {
 /* The excuse that applies now. Its period is NULL if there is none. An excuse begins, ends and is replaced
  * without a commit, so each of those instants needs a wake-up. */
 static Excuse present_excuse(Holds *holds, const Check *check) {
-        const bool has_dependencies = check->depends_on && *check->depends_on;
+        const bool has_dependencies = check_has_dependencies(check);
         Excuse excuse;
 
         if (holds->periods->len == 0 ||

@@ -9,9 +9,11 @@
 #include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/customers.h"
 #include "cluster/draft.h"
 #include "cluster/voters.h"
 #include "delivery/notices.h"
+#include "wording/customer-view.h"
 #include "wording/sample.h"
 #include "wording/texts.h"
 
@@ -73,6 +75,27 @@ static void sweep_failed_tests(const Value *value, Delta *delta) {
                         delta_delete(delta, RECORD_FAILED_TEST, records[i]->id);
 }
 
+/* Without its alert, an entry would pass for the provider's, and its RECOVERED would restart the delays. */
+static void forget_removed_customers(const Value *before, const Value *after, Draft *draft) {
+        size_t n;
+        Record *const *records = value_slice(after, RECORD_INCIDENT, &n);
+
+        if (!value_differs(before, after, RECORD_BIT(RECORD_ALERT)))
+                return;
+        for (size_t i = 0; i < n; i++) {
+                const GPtrArray *entries = ((const Incident *) records[i]->object)->alerts;
+
+                for (unsigned k = list_length(entries); k-- > 0;) {
+                        const IncidentAlert *sent = entries->pdata[k];
+
+                        if (entry_is_of_customer(before, sent) &&
+                                        !value_find(after, RECORD_ALERT, sent->alert_id))
+                                (void) incident_alert_free(g_ptr_array_remove_index(
+                                                ((Incident *) draft_edit(draft, records[i]))->alerts, k));
+                }
+        }
+}
+
 Delta *alerts_on_change(const Value *before, const Value *after, const char *node_id, uint64_t term,
                 usec_t realtime_usec) {
         const Transition by = { .node_id = (char *) node_id, .term = term, .when = realtime_usec };
@@ -90,6 +113,7 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
                 else if (alert_was_edited(before, alert))
                         carry_over(after, alert, notice, draft, delta);
         }
+        forget_removed_customers(before, after, draft);
         draft_finish(draft, delta);
         sweep_failed_tests(after, delta);
         incidents_on_change(before, after, &by, delta); /* last, so that the end of an incident wins */
@@ -235,7 +259,7 @@ bool alerts_are_all_retrying(const Value *value, usec_t since) {
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = records[i]->object;
 
-                if (alert->disabled)
+                if (alert->disabled || alert->customer)
                         continue;
                 if (!is_retrying_since(value, alert, since))
                         return false;
@@ -300,6 +324,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         check_name_nodes(value, check, notice->items->pdata[0]);
         stand_in_hide_address(alert, check, notice->items->pdata[0]);
         notice_set_link(notice, value);
+        customer_view_apply(alert, notice);
         /* The ID must not collide with a real notification of the check. */
         g_free(notice->id);
         notice->id = g_strdup(test_id);

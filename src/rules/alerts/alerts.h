@@ -44,7 +44,8 @@ bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);
 void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice);
 
 /* Whether there is an enabled alert, and each one is retrying a message about a check that was made at
- * `since` or earlier. A message that was rejected does not count: see alerts/untold.h. */
+ * `since` or earlier. A message that was rejected does not count: see alerts/untold.h. Neither does a
+ * customer's alert. */
 bool alerts_are_all_retrying(const Value *value, usec_t since);
 
 /* For `quctl check test`: an uncommitted notification about a simulated transition of a real check (copied).

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/causes.h"
 
+#include "alerts/missed-beats.h"
 #include "cluster/each-host.h"
+#include "cluster/paths.h"
 #include "verdict/ballot.h"
 
 #define LOOK_AGAIN_USEC USEC_PER_MINUTE /* a voter that votes again causes no pass by itself */
@@ -28,6 +30,19 @@ static bool knows_outage(Holds *holds, const Alert *alert, const char *node_id, 
                 return knows && (is_silent || verdict_is_contradicted(holds->master->verdict, node_id));
         return incident->phase == INCIDENT_UP && (knows || (sent && sent->again)) &&
                holds->now < usec_add(incident->transition->when, holds->timing->grace);
+}
+
+bool alert_knows_dead_path(Holds *holds, const Alert *alert, const Check *check) {
+        const Check *path = check_path(holds->value, check);
+
+        if (!path)
+                return false;
+        /* After the line has returned, a job has no verdict until its next run. */
+        if (!knows_outage(holds, alert, path->id, /* is_silent= */ true) &&
+                        !missed_beat_is_harmless(holds, check))
+                return false;
+        holds_wake_at(holds, usec_add(holds->now, MIN(LOOK_AGAIN_USEC, holds->timing->grace)));
+        return true;
 }
 
 bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check) {

@@ -81,6 +81,8 @@ Excuse excuse_find(const Value *value, const Check *check, int64_t at) {
                         if (!is_near(time_of(period), at) || (one == check && !ends_soon) ||
                                         !period_reaches(value, period, one))
                                 continue;
+                        if (one != check && !scope_includes(period->scope, check))
+                                continue;
                         excuse = excuse_by(value, check, one, period);
                         if (!is_near(excuse.time, at))
                                 continue;

@@ -148,6 +148,8 @@ static void say(ExplainedVote *vote, const Observation *observation, usec_t fres
         vote->tls = observation->tls;
         vote->first_byte = observation->first_byte;
         vote->certificate_expires = observation->certificate_end;
+        vote->failed_step = observation->failed_step;
+        vote->next_login_in = usec_sub(observation->next_login, observation->age);
 }
 
 static ExplainedVote *vote_of(const Explanation *e, const char *node_id) {
@@ -579,6 +581,8 @@ void explanation_add_notified(Explanation *e, const Value *value) {
                         continue;
                 if (sent->shared)
                         add_shared(e, value, alert, sent);
+                if (alert->customer) /* only the deliveries show it, because it repairs nothing */
+                        continue;
                 undelivered = ladder_undelivered(value, check, alert, sent->down_at);
                 if (undelivered)
                         add_undelivered(e, undelivered);

@@ -4,8 +4,10 @@
 #include "alerts/stand-ins.h"
 #include "base/text.h"
 #include "cluster/hosts.h"
+#include "cluster/periods.h"
 #include "cluster/silent.h"
 #include "config/own-host.h"
+#include "model/path.h"
 #include "problems/reading.h"
 
 /* How far the clock of an earlier master may have been ahead. */
@@ -90,6 +92,7 @@ Holds *holds_free(Holds *holds) {
 
         g_ptr_array_unref(holds->alerts);
         g_clear_pointer(&holds->alerts_of_listed, g_ptr_array_unref);
+        g_clear_pointer(&holds->customers_of_listed, g_ptr_array_unref);
         (void) alert_index_free(holds->alert_index);
         (void) dependency_graph_free(holds->graph);
         g_clear_pointer(&holds->stand_ins, g_ptr_array_unref);
@@ -198,12 +201,25 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
 }
 
 /* An alert is on duty from the start by the fastest live clock until the end by the slowest. */
-usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant) {
-        const Occurrence present = hours_at(holds->hours, alert, usec_sub(holds->now, holds->behind));
+static usec_t find_hours_start(
+                Holds *holds, const Alert *alert, usec_t instant, typeof(hours_at) *period_at) {
+        const Occurrence present = period_at(holds->hours, alert, usec_sub(holds->now, holds->behind));
 
         if (!holds_wait_by_all_clocks(holds, present.start))
                 holds_wake_at(holds, usec_add(present.end, holds->behind));
-        return instant <= holds->now ? present.start : hours_at(holds->hours, alert, instant).start;
+        return instant <= holds->now ? present.start : period_at(holds->hours, alert, instant).start;
+}
+
+usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant) {
+        return find_hours_start(holds, alert, instant, hours_at);
+}
+
+usec_t holds_end_hours_start(Holds *holds, const Alert *alert, usec_t instant) {
+        return find_hours_start(holds, alert, instant, hours_of_any_turn_at);
+}
+
+bool holds_end_awaits_hours(Holds *holds, const Alert *alert) {
+        return holds_wait_by_all_clocks(holds, holds_end_hours_start(holds, alert, holds->now));
 }
 
 bool holds_is_off_duty(Holds *holds, const Alert *alert) {
@@ -216,6 +232,10 @@ usec_t down_delay(const Check *check, const Alert *alert) {
 
 bool down_may_wait(const Check *check, const Alert *alert) {
         return down_delay(check, alert) > 0 || text_is_set(alert->hours);
+}
+
+bool alert_may_miss_end(const Alert *alert) {
+        return text_is_set(alert->hours) || alert->customer;
 }
 
 const GPtrArray *holds_stand_ins(Holds *holds, const Check *check) {
@@ -249,17 +269,38 @@ static GPtrArray *find_alerts(Holds *holds, const Check *check) {
         return alert_index_find(holds->alert_index, check);
 }
 
-const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
+static void list_alerts(Holds *holds, const Check *check) {
+        g_autoptr(GPtrArray) all = nullptr;
+
         if (holds->listed == check)
-                return holds->alerts_of_listed;
+                return;
         holds->listed = check;
         g_clear_pointer(&holds->alerts_of_listed, g_ptr_array_unref);
-        holds->alerts_of_listed = find_alerts(holds, check);
+        g_clear_pointer(&holds->customers_of_listed, g_ptr_array_unref);
+        all = find_alerts(holds, check);
+        holds->alerts_of_listed = g_ptr_array_sized_new(all->len);
+        holds->customers_of_listed = g_ptr_array_new();
+        FOREACH (Alert, alert, all)
+                g_ptr_array_add(alert->customer ? holds->customers_of_listed : holds->alerts_of_listed,
+                                alert);
+}
+
+const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
+        list_alerts(holds, check);
         return holds->alerts_of_listed;
 }
 
+const GPtrArray *holds_customers_of(Holds *holds, const Check *check) {
+        list_alerts(holds, check);
+        return holds->customers_of_listed;
+}
+
+bool alert_comes_before(const Check *check, const Alert *one, const Alert *other) {
+        return !one->customer && !other->customer && down_delay(check, one) < down_delay(check, other);
+}
+
 bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, const Alert *other) {
-        return down_delay(check, one) < down_delay(check, other) && !holds_is_off_duty(holds, one);
+        return alert_comes_before(check, one, other) && !holds_is_off_duty(holds, one);
 }
 
 /* ---- dependencies ---- */
@@ -271,7 +312,7 @@ typedef struct Cause {
         const CheckStatus *status; /* may be NULL, like the next two */
         const Incident *incident;
         const Period *period; /* last_reaching() */
-        GPtrArray *alerts;    /* holds_alerts_of() */
+        GPtrArray *alerts;    /* holds_alerts_of() and holds_customers_of() */
         bool is_server;
         CheckStatus as_cause;
 } Cause;
@@ -359,8 +400,14 @@ static bool can_hold(Holds *holds, const Cause *cause, const Check *check, const
         return false;
 }
 
-/* Whether one of the check's alerts was sent DOWN in the latest incident of the dependency. */
-static bool is_reported(Holds *holds, const Cause *cause, const Check *check) {
+/* The provider's alerts share what they know. A customer knows only what it was sent itself. */
+static bool share_knowledge(const Alert *one, const Alert *other) {
+        return one == other || (!one->customer && !other->customer);
+}
+
+/* Whether one of the check's alerts was sent DOWN in the latest incident of the dependency, as far as the
+ * reader knows. */
+static bool is_reported(Holds *holds, const Cause *cause, const Check *check, const Alert *reader) {
         if (!cause->incident)
                 return false;
         FOREACH (const IncidentAlert, sent, cause->incident->alerts) {
@@ -368,14 +415,15 @@ static bool is_reported(Holds *holds, const Cause *cause, const Check *check) {
                                                                                   sent->alert_id)
                                                                 : NULL;
 
-                if (alert && holds_notifies(holds, alert, check))
+                if (alert && share_knowledge(alert, reader) && holds_notifies(holds, alert, check))
                         return true;
         }
         return false;
 }
 
-/* Whether the state of a dependency may explain an outage. has_grace: also just after its recovery. */
-static bool explains(Holds *holds, const Cause *cause, bool has_grace, bool *is_probing) {
+/* Whether the state of a dependency may explain an outage. has_grace: also just after its recovery.
+ * is_tested: the voters have just found it working, so its rounds explain nothing. */
+static bool explains(Holds *holds, const Cause *cause, bool has_grace, bool is_tested, bool *is_probing) {
         const CheckStatus *status = &cause->as_cause;
 
         if (status->state == CHECK_DOWN)
@@ -383,7 +431,7 @@ static bool explains(Holds *holds, const Cause *cause, bool has_grace, bool *is_
         if (has_grace && status->down_end > 0 &&
                         holds_wait_out(holds, status->down_end, holds->timing->grace))
                 return true;
-        if (cause->is_server) /* no round finds its silence sooner */
+        if (cause->is_server || is_tested) /* no round finds the silence of a server sooner */
                 return false;
         holds_wake_on_round(holds);
         if (!holds->master || !verdict_is_deciding(holds->master->verdict, status->check_id))
@@ -445,6 +493,38 @@ static bool is_steady(Holds *holds, const Cause *cause) {
                !holds_wait_out(holds, status->since, holds->timing->grace);
 }
 
+/* The last period of the dependency that also counts for this check, or NULL. */
+static const Period *period_for_dependent(const Holds *holds, const Cause *cause, const Check *check) {
+        const Period *last = NULL;
+
+        if (!cause->period || scope_includes(cause->period->scope, check))
+                return cause->period;
+        FOREACH (const Period, period, holds->periods)
+                if (scope_includes(period->scope, check) &&
+                                period_reaches(holds->value, period, cause->check))
+                        last = later_of(last, period);
+        return last;
+}
+
+static bool is_in_window_of_other_scope(Holds *holds, const Check *dependency, const Check *check) {
+        FOREACH (const Period, period, holds->periods)
+                if (!scope_includes(period->scope, check) &&
+                                unless_over(holds, period, holds->timing->grace) &&
+                                period_may_affect(holds->value, period, dependency))
+                        return true;
+        return false;
+}
+
+/* A dependency holds a check back because people learn of its own outage. If a token has silenced that, also
+ * through a further dependency, it must not hold back a check that the token does not see. */
+static bool is_silenced_by_other_scope(Holds *holds, const Cause *cause, const Check *check) {
+        const Incident *incident = cause->incident;
+
+        if (incident && incident->ack_until > 0 && !scope_includes(incident->ack_scope, check))
+                return true;
+        return is_in_window_of_other_scope(holds, cause->check, check);
+}
+
 static Hold find_maintenance(Holds *holds, const Check *check, const GPtrArray *dependencies) {
         const usec_t grace = holds->timing->grace;
         Hold hold = {};
@@ -454,10 +534,10 @@ static Hold find_maintenance(Holds *holds, const Check *check, const GPtrArray *
         add_maintenance(holds, &hold, holds_period(holds, check, grace), /* status= */ NULL);
         FOREACH (Dependency, dependency, dependencies) {
                 const Cause *cause = cause_of(holds, dependency);
+                const Period *period = period_for_dependent(holds, cause, check);
 
-                if (cause->period && !is_steady(holds, cause))
-                        add_maintenance(holds, &hold, unless_over(holds, cause->period, grace),
-                                        cause->status);
+                if (period && !is_steady(holds, cause))
+                        add_maintenance(holds, &hold, unless_over(holds, period, grace), cause->status);
         }
         return hold;
 }
@@ -467,7 +547,9 @@ static bool is_complete(const Hold *hold) {
         return hold->behind && hold->pauses_delay && hold->until == USEC_INFINITY;
 }
 
-Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
+/* has_votes: for the state that the message is about. Each of these has followed a test of the check's path.
+ * One dead tunnel causes rounds of that path all the time, and these must not hold the message back. */
+static Hold find_hold(Holds *holds, const Check *check, const Alert *alert, usec_t since, bool has_votes) {
         const GPtrArray *dependencies = holds_dependencies_of(holds, check);
         const Incident *incident = dependencies->len > 0 ? value_incident(holds->value, check->id) : NULL;
         const bool has_delay = has_any_delay(check, alert, dependencies);
@@ -477,16 +559,18 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
         for (unsigned i = dependencies->len; i-- > 0 && !is_complete(&hold);) {
                 const Cause *cause = cause_of(holds, dependencies->pdata[i]);
                 const Check *other = cause->check;
+                const bool is_tested = has_votes && check_names_path(check, other);
                 bool counts;
 
                 if (!can_hold(holds, cause, check, incident, alert) ||
-                                !holds_wait_out(holds, since, holds->timing->behind))
+                                !holds_wait_out(holds, since, holds->timing->behind) ||
+                                is_silenced_by_other_scope(holds, cause, check))
                         continue;
                 /* An outage that was too short for the delay must not hide a longer one. */
-                counts = !has_delay || (!is_steady(holds, cause) && is_reported(holds, cause, check));
+                counts = !has_delay || (!is_steady(holds, cause) && is_reported(holds, cause, check, alert));
                 if (cause->as_cause.state == CHECK_UNKNOWN)
                         hold.is_probing |= awaits_first_verdict(holds, other);
-                else if (explains(holds, cause, counts, &hold.is_probing)) {
+                else if (explains(holds, cause, counts, is_tested, &hold.is_probing)) {
                         if (!hold.behind)
                                 hold.behind = other;
                         hold.pauses_delay |= counts && cause->as_cause.state == CHECK_DOWN;
@@ -494,6 +578,10 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                 }
         }
         return hold;
+}
+
+Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
+        return find_hold(holds, check, alert, since, /* has_votes= */ true);
 }
 
 const Check *holds_node_at_work(Holds *holds, const Check *check) {
@@ -504,7 +592,7 @@ const Check *holds_node_at_work(Holds *holds, const Check *check) {
 
 Hold holds_find_unprobed(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
         const Check *node = holds_node_at_work(holds, check);
-        Hold hold = holds_find(holds, check, alert, since);
+        Hold hold = find_hold(holds, check, alert, since, /* has_votes= */ false);
 
         if (node)
                 add_maintenance(holds, &hold, holds_period(holds, node, holds->timing->grace),

@@ -86,7 +86,7 @@ typedef struct Holds {
         Hours *hours;
         Precedence *precedence;
         const Check *listed; /* the last argument of holds_alerts_of() */
-        GPtrArray *alerts_of_listed;
+        GPtrArray *alerts_of_listed, *customers_of_listed;
         /* These are NULL until a check needs them. */
         AlertIndex *alert_index;
         GPtrArray *stand_ins; /* of Alert */
@@ -130,17 +130,27 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer);
  * the past means now. 0: it is always on duty. USEC_INFINITY: it never is again. */
 usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant);
 bool holds_is_off_duty(Holds *holds, const Alert *alert);
+/* Likewise for the end of an incident, which ignores the alert's turn. */
+usec_t holds_end_hours_start(Holds *holds, const Alert *alert, usec_t instant);
+bool holds_end_awaits_hours(Holds *holds, const Alert *alert);
 
 /* The longer of the two delays. alert may be NULL. */
 usec_t down_delay(const Check *check, const Alert *alert);
 bool down_may_wait(const Check *check, const Alert *alert); /* for a delay, or for its hours */
+/* Whether the check's next incident can begin while this alert still waits for RECOVERED. For all other
+ * alerts, the incident reopens instead. */
+bool alert_may_miss_end(const Alert *alert);
 /* Of Alert: the stand-ins for the check, or NULL if it needs none. See alerts/stand-ins.h. */
 const GPtrArray *holds_stand_ins(Holds *holds, const Check *check);
 /* Whether the alert applies to the check, or stands in for it. The rules make no difference. */
 bool holds_notifies(Holds *holds, const Alert *alert, const Check *check);
-/* Of Alert: all of these. Borrowed until a call for another check. */
+/* Of Alert: all of these that are on the check's ladder. Borrowed until a call for another check. */
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check);
-/* Whether `one` is on duty, and comes before `other` on the check's ladder. */
+/* Likewise the others: the alerts of customers. See cluster/customers.h. */
+const GPtrArray *holds_customers_of(Holds *holds, const Check *check);
+/* Whether `one` comes before `other` on the check's ladder. A customer's alert is on no level. */
+bool alert_comes_before(const Check *check, const Alert *one, const Alert *other);
+/* The same, if `one` is on duty. */
 bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, const Alert *other);
 
 /* dependency_graph_walk(), with one graph for all checks. */

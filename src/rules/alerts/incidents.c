@@ -13,6 +13,7 @@
 #include "alerts/stand-ins.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/customers.h"
 #include "cluster/each-host.h"
 #include "cluster/voters.h"
 #include "model/answer-reason.h"
@@ -172,21 +173,21 @@ static void count_outage(Incident *incident, const Transition *down) {
 }
 
 /* An alert with hours does not count. Otherwise it would join all outages of a night, for all alerts. Nor
- * does a disabled one. */
+ * does a disabled one, or a customer's. */
 static bool awaits_recovered(const Value *value, const Incident *incident) {
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
 
                 if ((sent->knows || incident_needs_late_down(incident, sent)) &&
-                                !(alert && (text_is_set(alert->hours) || alert->disabled)))
+                                !(alert && (alert_may_miss_end(alert) || alert->disabled)))
                         return true;
         }
         return false;
 }
 
-static bool was_sent_recovered(const Incident *incident) {
+static bool was_sent_recovered(const Value *value, const Incident *incident) {
         FOREACH (const IncidentAlert, sent, incident->alerts)
-                if (sent->again)
+                if (sent->again && !entry_is_of_customer(value, sent))
                         return true;
         return false;
 }
@@ -195,14 +196,14 @@ static bool was_sent_recovered(const Incident *incident) {
  * and a service comes up some time after its dependency. That counts as down, but it is still the planned
  * work, unless it has lasted as long as DOWN is held after a window, or an alert was told of it. Time
  * outside a window that was not observed was not planned either. */
-static bool was_planned(const Incident *incident, const RuleTiming *timing) {
+static bool was_planned(const Value *value, const Incident *incident, const RuleTiming *timing) {
         const Account *account = incident_account(incident);
         const usec_t unobserved = incident->unwatched ? incident->unwatched->total : 0;
 
         if (!account || account->planned == 0)
                 return false;
         return usec_add(usec_sub(account->down, account->unconfirmed), unobserved) <
-               (was_sent_recovered(incident) ? USEC_PER_SEC : timing->grace);
+               (was_sent_recovered(value, incident) ? USEC_PER_SEC : timing->grace);
 }
 
 /* A new incident would send the waiting RECOVERED of the old one, for a check that is down. Planned work is
@@ -211,7 +212,7 @@ static bool continues(const Value *value, const Incident *incident, const RuleTi
                 const Transition *down) {
         if (awaits_recovered(value, incident))
                 return true;
-        return !was_planned(incident, timing) &&
+        return !was_planned(value, incident, timing) &&
                usec_sub(transition_began(down), incident_up_since(incident)) < timing->calm;
 }
 
@@ -224,7 +225,7 @@ static bool hides_next_outage(const Value *value, const Incident *incident, cons
         all = value_in_order(value, RECORD_ALERT);
         alerts = alerts_or_stand_ins(value, check, all);
         FOREACH (const Alert, alert, alerts)
-                if (down_may_wait(check, alert))
+                if (!alert->customer && down_may_wait(check, alert))
                         return true;
         return false;
 }
@@ -248,7 +249,7 @@ static bool is_new_outage(const Value *value, const Incident *incident, const Ru
 
         if (awaits_recovered(value, incident))
                 return false;
-        if (was_sent_recovered(incident))
+        if (was_sent_recovered(value, incident))
                 return true;
         return !incident->reopened && (incident->ack_until == 0 || up_for >= timing->grace);
 }
@@ -267,7 +268,7 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
                         incident->old_ack = incident->ack_until;
                 }
                 account_open(incident, value, transition);
-                wait_restart(incident);
+                wait_restart(value, incident);
                 count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;
@@ -298,7 +299,8 @@ static char **alerts_for_up(const Value *value, const Check *check) {
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = alerts[i]->object;
 
-                if (alert_applies(alert, check) && !alert_is_per_incident(alert) && alert->after_usec == 0)
+                if (alert_applies(alert, check) && !alert_is_per_incident(alert) && alert->after_usec == 0 &&
+                                !alert->customer)
                         g_strv_builder_add(ids, alert->id);
         }
         return g_strv_builder_end(ids);
@@ -494,7 +496,8 @@ void incidents_on_gap(Holds *holds, usec_t end, Delta *delta) {
 
         for (size_t i = 0; end > 0 && i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Incident *old = records[i]->object;
-                const bool is_resumed = old->phase == INCIDENT_UP && incident_is_known(old) &&
+                const bool is_resumed = old->phase == INCIDENT_UP &&
+                                        incident_is_known_to_provider(holds->value, old) &&
                                         incident_up_since(old) < end && holds_has_happened(holds, end);
                 Incident *incident;
 

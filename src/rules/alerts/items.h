@@ -9,4 +9,5 @@
 NoticeItem *items_send(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 IncidentAlert *sent, NoticeEvent event, const Notice *notice);
 /* The item for NOTICE_MOVED. check: as configured now; may be NULL. */
-NoticeItem *items_moved(const Incident *incident, const Check *check, const Notice *notice);
+NoticeItem *items_moved(const Incident *incident, const Check *check, const IncidentAlert *sent,
+                const Notice *notice);

@@ -24,9 +24,10 @@ void kept_tags_open(
 
         if (!alert_keeps_tags(value, alert))
                 return;
-        tags = items_join_tags(opening->items);
+        tags = alert->customer ? g_new0(char *, 1) : items_join_tags(opening->items);
         g_free(opening->tags);
-        opening->tags = tags_label_new(tags, lead, label_max_bytes(opening->items->len));
+        opening->tags = tags_label_new(
+                        tags, alert->customer ? nullptr : lead, label_max_bytes(opening->items->len));
 
         FOREACH (const NoticeItem, item, opening->items) {
                 const Record *record = value_find(value, RECORD_INCIDENT, item->incident);

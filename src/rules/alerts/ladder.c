@@ -35,6 +35,7 @@ static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert
                 .after = down_delay(check, alert),
                 .hours = alert->hours,
                 .hours_for = alert->hours_for_usec,
+                .turn = alert->turn,
         };
 
         if (sent && sent->knows)
@@ -172,7 +173,8 @@ usec_t ladder_recovery(Holds *holds, const Check *check) {
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
 
-                if (sent->knows && alert && !alert->disabled && !holds_is_off_duty(holds, alert))
+                if (sent->knows && alert && !alert->disabled && !alert->customer &&
+                                !holds_end_awaits_hours(holds, alert))
                         latest = MAX(latest, rules_recovery_time(holds, incident, check, alert, sent));
         }
         return latest;

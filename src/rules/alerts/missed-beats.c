@@ -4,6 +4,7 @@
 #include "alerts/account.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/paths.h"
 #include "consensus/clock.h"
 #include "model/beat.h"
 #include "model/stored-reasons.h"
@@ -17,11 +18,6 @@ static bool is_excused(const Beat *beat) {
 }
 
 /* ---- outages ---- */
-
-static bool is_about_missing_beat(const Reason *reason) {
-        return reason->kind == REASON_JOB_LATE || reason->kind == REASON_SERVER_LATE ||
-               reason->kind == REASON_JOB_UNFINISHED || reason->kind == REASON_JOB_TOO_LONG;
-}
 
 /* The dates of beats come from any node's clock, so they are compared only if the reason names no beat. */
 static bool has_reported_since(const CheckStatus *status, const Reason *reason, const Beat *beat) {
@@ -40,7 +36,7 @@ Reason *missed_beat_outage(const Value *value, const Beat *beat) {
                 return NULL;
         reasons = stored_reasons_get(&check_status_type, status);
         FOREACH (const Reason, reason, reasons)
-                if (is_about_missing_beat(reason) && !has_reported_since(status, reason, beat))
+                if (reason_is_missing_beat(reason) && !has_reported_since(status, reason, beat))
                         return reason_copy(reason);
         return NULL;
 }
@@ -223,15 +219,18 @@ usec_t missed_beat_deadline(const Check *check, const Beat *beat, usec_t now) {
         return usec_add(expected_at_last(check, beat, now), beat_allowance(check, beat));
 }
 
-/* ---- no node takes beats over HTTP ---- */
+/* ---- no node takes beats over HTTP, or the line is dead ---- */
 
-/* Whether the job may be trying to report now. One that was overdue before has a real outage. */
+/* Whether the job may be trying to report now. One that was overdue before has a real outage. But a beat may
+ * become overdue between the death of its line and the DOWN of its path, and the nodes then abstain. */
 static bool may_be_reporting(Holds *holds, const Check *check, const Beat *beat) {
         usec_t expected;
 
         if (beat_is_failed_run(beat) || is_down_as_late(holds->value, beat))
                 return false;
         expected = expected_at_last(check, beat, holds->now);
+        if (holds->now > deadline_of(check, beat, expected) && check_dead_path(holds->value, check))
+                return true;
         /* An earlier absence may have cost the end of a run. */
         if (is_excused(beat) && beat->started_at < beat->absent_until)
                 return holds->now <= usec_add(expected, beat_allowance(check, beat));
@@ -271,22 +270,30 @@ static Receivers receivers_after(const Value *value, const JobReceivers *of_jobs
         return of_jobs->anywhere;
 }
 
+static Receivers receivers_within_reach(
+                const Value *value, const JobReceivers *of_jobs, const Check *check, const Beat *last) {
+        if (check_dead_path(value, check))
+                return RECEIVERS_NONE;
+        return last->over_http ? receivers_after(value, of_jobs, last) : RECEIVERS_SOME;
+}
+
 void missed_beats_follow_receivers(Holds *holds, const JobReceivers *of_jobs, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
 
         for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Beat *last = records[i]->object;
-                const Receivers receivers = receivers_after(holds->value, of_jobs, last);
-                const Check *check;
+                const Check *check = value_object(holds->value, RECORD_CHECK, last->check_id);
+                const Receivers receivers =
+                                check ? receivers_within_reach(holds->value, of_jobs, check, last)
+                                      : RECEIVERS_UNKNOWN;
                 Beat beat;
 
-                if (!last->over_http || receivers == RECEIVERS_UNKNOWN)
+                if (receivers == RECEIVERS_UNKNOWN)
                         continue;
                 if (beat_is_unheard(last) == (receivers == RECEIVERS_NONE) || has_put(delta, last))
                         continue;
-                check = value_object(holds->value, RECORD_CHECK, last->check_id);
-                if (!check || (receivers == RECEIVERS_NONE && !may_be_reporting(holds, check, last)))
+                if (receivers == RECEIVERS_NONE && !may_be_reporting(holds, check, last))
                         continue;
                 beat = *last;
                 if (receivers == RECEIVERS_NONE)

@@ -19,7 +19,8 @@
  *
  * A job that reports over HTTP also needs a live node that takes such beats. That absence has no end in
  * sight, so the master stores its start too, in Beat.unheard_from. The nodes then abstain, and CANNOT PROBE
- * follows as for any check. Its end makes it an absence like the one above.
+ * follows as for any check. Its end makes it an absence like the one above. The same holds for a job behind
+ * a line, while its path is down.
  *
  * A server has no next run to wait for: it tries every minute until a node takes its report. So an absence
  * that leaves it time for that excuses nothing, and neither does a window at whose end it is still
@@ -45,7 +46,7 @@ void missed_beats_excuse_absence(Holds *holds, Absence absence, Delta *delta);
 void missed_beats_excuse_gap(Holds *holds, usec_t resumed, Delta *delta);
 /* Whether the sender of the beat can reach only the node that took it. */
 bool missed_beat_needs_last_node(const Value *value, const Beat *last);
-/* Begins and ends the absences of the jobs that report over HTTP. */
+/* Begins and ends the absences of the jobs that report over HTTP, or are behind a line. */
 void missed_beats_follow_receivers(Holds *holds, const JobReceivers *of_jobs, Delta *delta);
 
 /* Whether the absence can excuse the next beat, which is expected at that instant. */

@@ -370,10 +370,14 @@ static bool may_conflict(Pass *pass, const Check *check) {
 
 static void collect_for_others(Pass *pass, const Record *record, const Check *check) {
         const GPtrArray *alerts = check ? holds_alerts_of(pass->holds, check) : NULL;
+        const GPtrArray *customers = check ? holds_customers_of(pass->holds, check) : NULL;
 
         FOREACH (Batch, batch, pass->defaults)
                 collect_for_alert(pass, record, check, batch, /* sent= */ NULL);
         FOREACH (const Alert, alert, alerts)
+                collect_for_alert(pass, record, check, g_hash_table_lookup(pass->by_id, alert->id),
+                                /* sent= */ NULL);
+        FOREACH (const Alert, alert, customers)
                 collect_for_alert(pass, record, check, g_hash_table_lookup(pass->by_id, alert->id),
                                 /* sent= */ NULL);
 }
@@ -632,7 +636,7 @@ static void add_batch(Pass *pass, const Alert *alert) {
 /* A stand-in that fails only to report another alert keeps its place, or STAND_INS_MAX would be no limit. */
 static void add_stand_ins(Pass *pass, bool failing) {
         FOREACH (Batch, batch, pass->batches)
-                if (!batch->alert->is_default && !batch->alert->disabled &&
+                if (!batch->alert->is_default && !batch->alert->disabled && !batch->alert->customer &&
                                 (batch->failure.checks_since > 0) == failing &&
                                 pass->stand_ins->len < STAND_INS_MAX)
                         g_ptr_array_add(pass->stand_ins, batch);

@@ -34,6 +34,7 @@ typedef struct RuleOutcome {
         X(OUTCOME_ALERT_DISABLED, RULE_NOTHING, RULE_NO_MESSAGE)                                            \
         X(OUTCOME_CHECK_NOT_WATCHED, RULE_NOTHING, RULE_NO_MESSAGE)                                         \
         X(OUTCOME_ALERT_DOES_NOT_APPLY, RULE_NOTHING, RULE_NO_MESSAGE)                                      \
+        X(OUTCOME_NOT_FOR_CUSTOMERS, RULE_NOTHING, RULE_NO_MESSAGE)                                         \
         X(OUTCOME_ALERT_ITSELF_FAILS, RULE_NOTHING, RULE_NO_MESSAGE)                                        \
         X(OUTCOME_ALREADY_TOLD, RULE_NOTHING, RULE_NO_MESSAGE)                                              \
         X(OUTCOME_LEFT_TO_EARLIER_LEVEL, RULE_NOTHING, RULE_NO_MESSAGE)                                     \

@@ -56,6 +56,8 @@ static bool is_earlier(Precedence *precedence, const Alert *one, const Alert *ot
 
 /* An alert with tags may belong to a customer, who cannot repair what the warning is about. */
 static bool may_take(const Alert *one, const Alert *other) {
+        if (one->customer || other->customer)
+                return false;
         return !alert_is_for_tags(one) || !other->is_default;
 }
 

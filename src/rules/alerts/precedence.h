@@ -7,7 +7,7 @@
  * But a delay of up to a minute only skips short outages. So a mail with that delay keeps its warnings
  * beside a chat without one. An on-call or SMS alert does not, because it wakes people.
  *
- * An alert with tags takes no warning from a default alert. */
+ * An alert with tags takes no warning from a default alert. A customer's alert takes none at all. */
 
 #include "model/alert.h"
 #include "model/check.h"

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/zone.h"
 #include "delivery/notices.h"
+#include "wording/customer-view.h"
 
 #define DUE_AT_SECONDS (8 * SECONDS_PER_HOUR)
 #define DAYS_PER_WEEK 7
@@ -127,6 +128,7 @@ Notice *report_notice_now(const Value *value, const Alert *alert, const ReportTe
 
         (void) notice_add_item(notice, NOTICE_REPORT, invent_transition(value, text, master, term, now));
         notice_set_link(notice, value);
+        customer_view_apply(alert, notice);
         notice->report_body = text->body;
         return notice->recipients->len > 0 ? notice : notice_free(notice);
 }

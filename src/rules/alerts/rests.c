@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/rests.h"
+#include "model/path.h"
 
 #include <assert.h>
 
@@ -143,8 +144,9 @@ static void add_causes(Rests *rests, const Check *check) {
 
         g_ptr_array_add(queue, (Check *) check);
         for (unsigned i = 0; i < queue->len; i++)
-                for (char **p = ((const Check *) queue->pdata[i])->depends_on; p && *p; p++) {
-                        Check *cause = dependencies_find(rests->value, *p);
+                for (unsigned j = 0; check_dependency_at(queue->pdata[i], j); j++) {
+                        Check *cause = dependencies_find(
+                                        rests->value, check_dependency_at(queue->pdata[i], j));
 
                         if (cause && g_hash_table_add(rests->causes, g_strdup(cause->id)))
                                 g_ptr_array_add(queue, cause);

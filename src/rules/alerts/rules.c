@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "alerts/alerts.h"
 #include "alerts/further.h"
 #include "alerts/incidents.h"
 #include "alerts/instability.h"
@@ -53,11 +54,27 @@ static usec_t find_release(const RuleResult *details) {
         return details->wait.is_acknowledged ? USEC_INFINITY : MAX(details->wait.due, details->hold.until);
 }
 
+static usec_t find_hours_start(Holds *holds, const Incident *incident, const Alert *alert, usec_t instant) {
+        return incident->phase == INCIDENT_OPEN ? holds_hours_start(holds, alert, instant)
+                                                : holds_end_hours_start(holds, alert, instant);
+}
+
+/* A failing alert reaches all levels at any time, because it may hide outages. The dead mailbox of a
+ * customer hides none from the provider, so it waits for the hours of the first level. */
+static bool is_urgent_failure(const Holds *holds, const Incident *incident) {
+        const Alert *failing = incident->kind == INCIDENT_ALERT
+                                               ? value_object(holds->value, RECORD_ALERT,
+                                                                 incident->transition->check->id)
+                                               : NULL;
+
+        return incident->kind == INCIDENT_ALERT && !(failing && failing->customer);
+}
+
 static usec_t find_time(Holds *holds, const Question *q, const RuleResult *details) {
         usec_t at = MAX(find_release(details), q->incident->transition->when);
 
-        if (at != USEC_INFINITY && q->incident->kind != INCIDENT_ALERT)
-                at = MAX(at, holds_hours_start(holds, q->alert, at));
+        if (at != USEC_INFINITY && !is_urgent_failure(holds, q->incident))
+                at = MAX(at, find_hours_start(holds, q->incident, q->alert, at));
         return at == USEC_INFINITY ? 0 : at;
 }
 
@@ -101,7 +118,8 @@ static usec_t next_reminder(const Alert *alert, const IncidentAlert *sent) {
 }
 
 static RuleOutcome decide_reminder(Holds *holds, const Question *q, RuleResult *details) {
-        const usec_t due = q->sent->ack_ended ? 0 : next_reminder(q->alert, q->sent);
+        const bool tells_end_of_ack = q->sent->ack_ended && !q->alert->customer;
+        const usec_t due = tells_end_of_ack ? 0 : next_reminder(q->alert, q->sent);
         const Period *period;
 
         if (q->incident->ack_until > 0 || due == USEC_INFINITY)
@@ -255,17 +273,33 @@ static RuleOutcome decide_unstable(Holds *holds, const Question *q, RuleResult *
         return decide_first(holds, q, details);
 }
 
-static RuleOutcome decide_failing_alert(const Question *q) {
+static bool has_working_earlier_level(const Holds *holds, const Alert *alert) {
+        FOREACH (const Alert, other, holds->alerts)
+                if (other->is_default && !other->disabled && other->after_usec < alert->after_usec &&
+                                !alert_failure(holds->value, other, &(AlertFailure){}))
+                        return true;
+        return false;
+}
+
+static RuleOutcome decide_failing_alert(const Holds *holds, const Question *q) {
         if (is_told(q))
                 return OUTCOME_ALREADY_TOLD;
         if (g_strcmp0(q->alert->id, q->incident->transition->check->id) == 0)
                 return OUTCOME_ALERT_ITSELF_FAILS;
+        if (!is_urgent_failure(holds, q->incident) && has_working_earlier_level(holds, q->alert))
+                return OUTCOME_LEFT_TO_EARLIER_LEVEL;
         return OUTCOME_NEWS;
+}
+
+static bool concerns_customers(IncidentKind kind) {
+        return kind == INCIDENT_OUTAGE || kind == INCIDENT_UNPROBED;
 }
 
 static RuleOutcome decide_open(Holds *holds, const Question *q, RuleResult *details) {
         if (q->alert->disabled)
                 return OUTCOME_ALERT_DISABLED;
+        if (q->alert->customer && !concerns_customers(q->incident->kind))
+                return OUTCOME_NOT_FOR_CUSTOMERS;
         if (q->incident->kind != INCIDENT_ALERT) {
                 /* In stored format 0, a check that is disabled keeps its outage. */
                 if (!q->check || q->check->disabled)
@@ -284,7 +318,7 @@ static RuleOutcome decide_open(Holds *holds, const Question *q, RuleResult *deta
         case INCIDENT_UNSTABLE:
                 return decide_unstable(holds, q, details);
         case INCIDENT_ALERT:
-                return decide_failing_alert(q);
+                return decide_failing_alert(holds, q);
         }
         return (RuleOutcome){}; /* not reached; conclude() asserts that */
 }
@@ -300,11 +334,13 @@ static bool has_seen_one_outage(const Check *check, const Alert *alert, const In
  * of any alert. */
 static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
+        const bool is_acknowledged = incident->ack_until > 0 && !(alert && alert->customer);
+
         if (incident->phase != INCIDENT_UP)
                 return 0;
         if (incident->reopened && !has_seen_one_outage(check, alert, sent))
                 return holds->timing->calm;
-        if (incident->ack_until > 0 || (check && holds_period(holds, check, /* longer= */ 0)))
+        if (is_acknowledged || (check && holds_period(holds, check, /* longer= */ 0)))
                 return holds->timing->grace;
         return 0;
 }
@@ -339,7 +375,7 @@ static usec_t held_until(Holds *holds, const Incident *incident, const Check *ch
                 const IncidentAlert *sent) {
         usec_t late = usec_add(incident_up_since(incident), LATE_USEC);
         usec_t until = rules_recovery_time(holds, incident, check, alert, sent);
-        usec_t on_duty = alert ? holds_hours_start(holds, alert, holds->now) : 0;
+        usec_t on_duty = alert ? holds_end_hours_start(holds, alert, holds->now) : 0;
 
         if (on_duty <= incident->transition->when || on_duty == USEC_INFINITY)
                 on_duty = 0;
@@ -365,15 +401,20 @@ static RuleOutcome decide_late_down(Holds *holds, const Check *check, const Aler
 static bool is_recovery_outdated(
                 Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
         const usec_t up = incident->transition->when;
-        const usec_t on_duty = holds_hours_start(holds, alert, holds->now);
+        const usec_t on_duty = holds_end_hours_start(holds, alert, holds->now);
         const CheckState state = present_state(holds->value, check);
 
         if (!is_past_outage(incident) || (on_duty <= up && holds->now < usec_add(up, LATE_USEC)))
                 return false;
         if (state == CHECK_DOWN)
                 return !holds_notifies(holds, alert, check) ||
-                       on_duty == USEC_INFINITY; /* no DOWN follows */
+                       holds_hours_start(holds, alert, holds->now) == USEC_INFINITY; /* no DOWN follows */
         return state == CHECK_UNKNOWN;
+}
+
+/* The check may watch another customer's target by now, so its recovery is not that of this customer's. */
+static bool has_left_customer(const Question *q) {
+        return q->alert->customer && q->sent->opening && q->check && !alert_applies(q->alert, q->check);
 }
 
 /* For an enabled alert that awaits the end. */
@@ -389,7 +430,7 @@ static RuleOutcome decide_last(Holds *holds, const Question *q, RuleResult *deta
                 return OUTCOME_YIELDS_TO_OUTAGE;
         if (is_recovery_outdated(holds, incident, q->check, q->alert))
                 return OUTCOME_RECOVERY_OUTDATED;
-        if (incident->phase == INCIDENT_CLOSED)
+        if (incident->phase == INCIDENT_CLOSED || has_left_customer(q))
                 return OUTCOME_CLOSED;
         details->held_until = held_until(holds, incident, q->check, q->alert, q->sent);
         return OUTCOME_ENDED;
@@ -398,7 +439,7 @@ static RuleOutcome decide_last(Holds *holds, const Question *q, RuleResult *deta
 /* An alert that is disabled only for a moment, as for an edit, must not lose the end of its DOWN. */
 static bool keeps_end(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
-        const usec_t on_duty = holds_hours_start(holds, alert, holds->now);
+        const usec_t on_duty = holds_end_hours_start(holds, alert, holds->now);
         const usec_t up = incident_up_since(incident);
         const usec_t wait = recovery_delay(holds, incident, check, alert, sent);
 
@@ -436,10 +477,11 @@ static RuleOutcome decide_ended(Holds *holds, const Question *q, RuleResult *det
 
 /* The end of an incident does not wait for hours that never begin again. */
 static bool waits_for_hours(Holds *holds, const Incident *incident, const Alert *alert) {
-        if (incident->kind == INCIDENT_ALERT || !holds_is_off_duty(holds, alert))
+        if (is_urgent_failure(holds, incident) || !holds_is_off_duty(holds, alert))
                 return false;
         return incident->phase == INCIDENT_OPEN ||
-               holds_hours_start(holds, alert, holds->now) != USEC_INFINITY;
+               (holds_end_awaits_hours(holds, alert) &&
+                               holds_end_hours_start(holds, alert, holds->now) != USEC_INFINITY);
 }
 
 RuleResult rules_forecast(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
@@ -466,7 +508,7 @@ RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *chec
 
 bool rules_acknowledges(
                 Holds *holds, const Incident *incident, const Alert *alert, const IncidentAlert *sent) {
-        if (!sent || !sent->ack_begun || alert->disabled)
+        if (!sent || !sent->ack_begun || alert->disabled || alert->customer)
                 return false;
         if (!text_is_set(alert->hours))
                 return true;

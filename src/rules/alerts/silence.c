@@ -109,7 +109,8 @@ static void begin(Holds *holds, const Incident *old, const Check *check, const B
         incident->silence = silence_copy(found);
         incident->silence->down = account_balance(holds, old).down;
         if (follows_other_failure) {
-                wait_restart_for_silence(incident, /* all= */ incident_acknowledged_until(old) > 0);
+                wait_restart_for_silence(
+                                holds->value, incident, /* all= */ incident_acknowledged_until(old) > 0);
                 incident->silence->ack_until = old->ack_until;
                 incident->ack_until = 0;
         }

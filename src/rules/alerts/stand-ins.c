@@ -44,6 +44,8 @@ static void count_checks(const Value *value, Reach *reaches, size_t n_reaches) {
         for (size_t i = 0; i < n_reaches; i++) {
                 const Alert *alert = reaches[i].alert;
 
+                if (alert->customer)
+                        continue;
                 selectors_add(index, (char *[]){ alert->id, NULL }, &reaches[i]);
                 selectors_add(index, (char *[]){ alert->name, NULL }, &reaches[i]);
                 selectors_add(index, alert->tags, &reaches[i]);

@@ -4,8 +4,8 @@
 /* Who is notified of a node whose check has no alert, as after an import.
  *
  * The alerts that apply to the most enabled checks stand in. For example, ops and sms apply to 40 checks,
- * and a customer's alert applies to one shop. Then ops and sms get DOWN for the node, each after its own
- * delay. The customer gets nothing. An alert that applies to no check never stands in. */
+ * and a team's alert applies to one shop. Then ops and sms get DOWN for the node, each after its own delay.
+ * The team gets nothing. Customers' alerts and alerts that apply to no check never stand in. */
 
 #include "cluster/value.h"
 #include "model/document.h"

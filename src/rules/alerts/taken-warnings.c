@@ -17,8 +17,9 @@ typedef struct Takers {
 typedef struct Comparison {
         const Document *before, *after;
         Precedence *precedence;
-        GPtrArray *changed; /* of Alert: the new and the edited ones */
-        GPtrArray *at_risk; /* of Alert: the others, if they can lose a warning and were not reported yet */
+        GPtrArray *changed;     /* of Alert: the new and the edited ones */
+        GPtrArray *at_risk;     /* of Alert: those that can lose a warning, and were not reported yet */
+        GHashTable *old_alerts; /* by ID */
         GPtrArray *diagnostics;
         unsigned n_shown;
 } Comparison;
@@ -96,12 +97,13 @@ static void compare_check(Comparison *c, const Check *old, const Check *check) {
         were = effective_alerts(old, c->before->alerts);
         are = effective_alerts(check, c->after->alerts);
         FOREACH (Alert, alert, are) {
+                const Alert *was = g_hash_table_lookup(c->old_alerts, alert->id ?: "");
                 Diagnostic *loss;
 
-                if (c->n_shown == SHOWN_MAX || !alert_applies(alert, old) ||
-                                !g_ptr_array_find(c->at_risk, alert, NULL))
+                if (c->n_shown == SHOWN_MAX || !g_ptr_array_find(c->at_risk, alert, NULL) ||
+                                !alert_applies(was, old))
                         continue;
-                loss = find_loss(check, alert, find_takers(c->precedence, old, were, alert),
+                loss = find_loss(check, alert, find_takers(c->precedence, old, were, was),
                                 find_takers(c->precedence, check, are, alert));
                 if (!loss)
                         continue;
@@ -119,16 +121,18 @@ void taken_warnings_report(const Document *before, const Document *after, GPtrAr
         g_autoptr(GPtrArray) changed = g_ptr_array_new(), at_risk = g_ptr_array_new();
         g_autoptr(GHashTable) old_alerts = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GHashTable) old_checks = g_hash_table_new(g_str_hash, g_str_equal);
-        Comparison comparison = { before, after, precedence, changed, at_risk, diagnostics };
+        Comparison comparison = { before, after, precedence, changed, at_risk, old_alerts, diagnostics };
 
         FOREACH (Alert, alert, before->alerts)
                 (void) g_hash_table_insert(old_alerts, alert->id, alert);
         FOREACH (Alert, alert, after->alerts) {
                 const Alert *old = g_hash_table_lookup(old_alerts, alert->id ?: "");
+                const bool is_changed = old != alert && !alert_equal(old, alert);
+                const bool waits_longer = old && old->after_usec < alert->after_usec;
 
-                if (old != alert && !alert_equal(old, alert))
+                if (is_changed)
                         g_ptr_array_add(changed, alert);
-                else if (precedence_can_lose(precedence, alert))
+                if ((!is_changed || waits_longer) && precedence_can_lose(precedence, alert))
                         g_ptr_array_add(at_risk, alert);
         }
         if (at_risk->len == 0)
@@ -140,7 +144,6 @@ void taken_warnings_report(const Document *before, const Document *after, GPtrAr
         FOREACH (const Check, check, after->checks) {
                 const Check *old = g_hash_table_lookup(old_checks, check->id ?: "");
 
-                if (old)
-                        compare_check(&comparison, old, check);
+                compare_check(&comparison, old ?: check, check); /* a new one may come with its alert */
         }
 }

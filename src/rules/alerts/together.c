@@ -55,7 +55,7 @@ static usec_t patience_of_down(Holds *holds, const Check *check, const Alert *al
         usec_t patience = PATIENCE_IN_PAUSES * holds->timing->gather;
 
         FOREACH (const Alert, other, others)
-                if (down_delay(check, other) > down_delay(check, alert))
+                if (alert_comes_before(check, alert, other))
                         patience = MIN(patience, down_delay(check, other) - down_delay(check, alert));
         return patience;
 }
@@ -82,7 +82,7 @@ static bool note_end(Together *together, Holds *holds, const Incident *incident,
         }
         /* The end of an earlier incident may need the check's next DOWN: see awaits_next_down(). */
         if (incident->phase != INCIDENT_UP) {
-                together->is_hurried |= end->action == RULE_SEND && text_is_set(alert->hours);
+                together->is_hurried |= end->action == RULE_SEND && alert_may_miss_end(alert);
                 return false;
         }
         due = rules_recovery_time(holds, incident, check, alert, sent) ?: incident_up_since(incident);

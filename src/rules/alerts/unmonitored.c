@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/majority.h"
+#include "cluster/paths.h"
 #include "cluster/voters.h"
 #include "model/stored-reasons.h"
 
@@ -68,21 +69,12 @@ static Unmonitored *shorten(GPtrArray *names) {
         return unmonitored;
 }
 
-Unmonitored *unmonitored_find(const Value *value, const NoticeItem *item, const Alert *alert) {
-        const Check *node = item->transition->check;
-        g_autoptr(GPtrArray) names = NULL;
-        Record *const *records;
-        uint64_t away;
+static void add_checks_of_node(const Value *value, const Check *node, const Alert *alert, GPtrArray *names) {
+        const uint64_t away = find_away(value);
+        const int rank = value_voter_rank(value, node->id);
         size_t n;
-        int rank;
+        Record *const *records = value_slice(value, RECORD_CHECK, &n);
 
-        if (item->event != NOTICE_DOWN || node->type != CHECK_NODE || !is_away(value, node->id))
-                return NULL;
-
-        names = g_ptr_array_new();
-        away = find_away(value);
-        rank = value_voter_rank(value, node->id);
-        records = value_slice(value, RECORD_CHECK, &n);
         for (size_t i = 0; i < n; i++) {
                 const Check *check = records[i]->object;
 
@@ -90,5 +82,29 @@ Unmonitored *unmonitored_find(const Value *value, const NoticeItem *item, const 
                                 lacks_majority(value, check, rank, away))
                         g_ptr_array_add(names, check->name ?: check->id);
         }
+}
+
+static void add_checks_behind(
+                const Value *value, const char *path_id, const Alert *alert, GPtrArray *names) {
+        const Check *path = value_object(value, RECORD_CHECK, path_id);
+        g_autoptr(GPtrArray) behind = path ? checks_behind(value, path) : NULL;
+
+        FOREACH (const Check, check, behind)
+                if (!check->disabled && alert_applies(alert, check))
+                        g_ptr_array_add(names, check->name ?: check->id);
+}
+
+Unmonitored *unmonitored_find(const Value *value, const NoticeItem *item, const Alert *alert) {
+        const Check *cause = item->transition->check;
+        g_autoptr(GPtrArray) names = NULL;
+
+        if (item->event != NOTICE_DOWN || !value_is_down(value, cause->id))
+                return NULL;
+
+        names = g_ptr_array_new();
+        if (cause->type != CHECK_NODE)
+                add_checks_behind(value, cause->id, alert, names);
+        else if (is_away(value, cause->id))
+                add_checks_of_node(value, cause, alert, names);
         return names->len > 0 ? shorten(names) : NULL;
 }

@@ -2,6 +2,7 @@
 #include "alerts/untold.h"
 
 #include "base/list.h"
+#include "cluster/customers.h"
 #include "delivery/notices.h"
 #include "model/incident.h"
 
@@ -39,7 +40,8 @@ static bool has_got(const Value *value, const Incident *incident, const Incident
 
 static bool another_has_got(const Value *value, const Incident *incident, const Alert *failing) {
         FOREACH (const IncidentAlert, sent, incident->alerts)
-                if (g_strcmp0(sent->alert_id, failing->id) != 0 && has_got(value, incident, sent))
+                if (g_strcmp0(sent->alert_id, failing->id) != 0 && !entry_is_of_customer(value, sent) &&
+                                has_got(value, incident, sent))
                         return true;
         return false;
 }
@@ -69,7 +71,7 @@ static bool hides_outage(const Value *value, const Incident *failure) {
         Record *const *records;
         size_t n;
 
-        if (!alert || another_has_got(value, failure, alert))
+        if (!alert || alert->customer || another_has_got(value, failure, alert))
                 return false;
         records = notices_of_alert(value, alert->id, &n);
         for (size_t i = 0; i < n; i++)

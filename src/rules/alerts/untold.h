@@ -7,5 +7,5 @@
 #include "cluster/value.h"
 
 /* Whether ALERT FAILING is due for an alert that has failed to deliver the DOWN of a check that is still
- * down, and no other alert has got either message. */
+ * down, and no other alert has got either message. The alerts of customers count on neither side. */
 [[nodiscard]] bool outage_is_untold(const Value *value);

@@ -5,12 +5,18 @@
 
 #include "alerts/account.h"
 #include "alerts/missed-beats.h"
+#include "cluster/customers.h"
 #include "cluster/silent.h"
 #include "model/beat.h"
 
 /* A server looks once a minute, so a single bad look keeps it down for a little over a minute. That must not
  * outlast a delay of 1 minute, but two bad looks must. */
 #define FINDING_ALLOWANCE_USEC (30 * USEC_PER_SEC)
+
+/* alert may be NULL. */
+static bool is_customer(const Alert *alert) {
+        return alert && alert->customer;
+}
 
 bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) {
         const GPtrArray *others = down_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
@@ -21,13 +27,13 @@ bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) 
         return true;
 }
 
-/* Whether an alert has a DOWN of the incident that has neither failed nor ended. */
+/* Whether an alert of the provider has a DOWN of the incident that has neither failed nor ended. */
 static bool is_told(const Value *value, const Incident *incident) {
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Notice *down = value_object(value, RECORD_NOTICE, sent->notice_id);
                 const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
 
-                if (!alert || alert->disabled)
+                if (!alert || alert->disabled || alert->customer)
                         continue;
                 if (sent->knows && !sent->repeat && (!down || notice_may_be_known(down)))
                         return true;
@@ -46,12 +52,26 @@ bool job_has_reported_failure(const Value *value, const Check *check) {
 
 /* The delay of the first level only serves to skip short outages, so it does not apply in two cases. An
  * alert that was sent RECOVERED in this incident must learn at once that this is no longer true. And a job
- * that has reported its failure waits only for the delay of the check itself. */
+ * that has reported its failure waits only for the delay of the check itself. A customer's delay has another
+ * purpose: it gives the provider time to repair the job. */
 static usec_t first_delay(
                 const Value *value, const Check *check, const Alert *alert, const IncidentAlert *sent) {
         if (sent && sent->again)
                 return 0;
-        return job_has_reported_failure(value, check) ? check->after_usec : down_delay(check, alert);
+        if (job_has_reported_failure(value, check) && !is_customer(alert))
+                return check->after_usec;
+        return down_delay(check, alert);
+}
+
+/* The time down from which the delay counts. The restarts of the ladder do not concern a customer. But if
+ * the incident began with a server's silence, its delay too begins only at the deadline. */
+static usec_t delay_from(
+                const Value *value, const Incident *incident, const Check *check, const Alert *alert) {
+        const Account *account = incident_account(incident);
+
+        if (is_customer(alert) && (incident->reopened || !server_is_silent(value, check->id)))
+                return 0;
+        return account ? account->ladder_from : 0;
 }
 
 usec_t wait_for_finding(usec_t delay) {
@@ -79,10 +99,8 @@ static usec_t find_due(const Holds *holds, const Incident *incident, const Incid
 
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
-        const Account *account = incident_account(incident);
-        const usec_t from = account ? account->ladder_from : 0;
         Wait wait = {};
-        usec_t length;
+        usec_t from, length;
         bool is_first;
 
         if (incident->kind != INCIDENT_OUTAGE || (sent && sent->knows))
@@ -90,12 +108,14 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
         is_first = alert_is_first_level(holds, check, alert);
         wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : down_delay(check, alert);
         /* An acknowledgement stops the later levels. It stops the first one only if some alert has the DOWN,
-         * so that no outage goes without any message. */
-        wait.is_acknowledged = holds_wait_by_all_clocks(holds, incident_acknowledged_until(incident)) &&
+         * so that no outage goes without any message. It never hides an outage from a customer. */
+        wait.is_acknowledged = !is_customer(alert) &&
+                               holds_wait_by_all_clocks(holds, incident_acknowledged_until(incident)) &&
                                (!is_first || is_told(holds->value, incident));
         if (wait.delay == 0)
                 return wait;
 
+        from = delay_from(holds->value, incident, check, alert);
         length = wait.delay;
         if (value_is_server(holds->value, check->id) && !server_is_silent(holds->value, check->id))
                 length = wait_for_finding(wait.delay);
@@ -123,6 +143,8 @@ bool wait_delays_cannot_probe(
          * incidents that were opened together become due together, and share one message. */
         const usec_t rest = usec_sub(down_delay(check, alert), holds->timing->cannot_probe);
 
+        if (alert->customer)
+                return holds_wait_out(holds, incident->transition->when, rest);
         if (alert_is_first_level(holds, check, alert))
                 return false;
         /* One unknown run of a job is no reason to escalate. */
@@ -141,42 +163,45 @@ void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incide
         sent->held_from = 0;
 }
 
-static bool was_recovery_told(const Incident *incident) {
+static bool was_recovery_told(const Value *value, const Incident *incident) {
         FOREACH (const IncidentAlert, sent, incident->alerts)
-                if (sent->again && !sent->knows && sent->last_at >= incident->transition->when)
+                if (sent->again && !sent->knows && sent->last_at >= incident->transition->when &&
+                                !entry_is_of_customer(value, sent))
                         return true;
         return false;
 }
 
-void wait_restart(Incident *incident) {
-        Account *account = incident->account;
+static void restart_ladder(const Value *value, Incident *incident, usec_t from) {
+        if (incident->account)
+                incident->account->ladder_from = from;
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                if (!entry_is_of_customer(value, sent))
+                        sent->time_held = sent->held_from = 0;
+}
+
+void wait_restart(const Value *value, Incident *incident) {
+        const Account *account = incident->account;
 
         assert(account && account->kind == TIME_DOWN);
 
-        if (!was_recovery_told(incident))
-                return;
-        account->ladder_from = account->down;
-        FOREACH (IncidentAlert, sent, incident->alerts)
-                sent->time_held = sent->held_from = 0;
+        if (was_recovery_told(value, incident))
+                restart_ladder(value, incident, account->down);
 }
 
 void wait_restart_for_finding(const Holds *holds, Incident *incident, usec_t lasted_before) {
-        Account *account = incident->account;
-
         /* The acknowledgement has not stopped the first DOWN, which must not be postponed. */
-        if (!account || !is_told(holds->value, incident))
+        if (!incident->account || !is_told(holds->value, incident))
                 return;
-        account->ladder_from = usec_sub(account_balance(holds, incident).down, lasted_before);
-        FOREACH (IncidentAlert, sent, incident->alerts)
-                sent->time_held = sent->held_from = 0;
+        restart_ladder(holds->value, incident,
+                        usec_sub(account_balance(holds, incident).down, lasted_before));
 }
 
-void wait_restart_for_silence(Incident *incident, bool all) {
+void wait_restart_for_silence(const Value *value, Incident *incident, bool all) {
         assert(incident->silence);
 
-        if (all && incident->account)
-                incident->account->ladder_from = incident->silence->down;
+        if (all)
+                restart_ladder(value, incident, incident->silence->down);
         FOREACH (IncidentAlert, sent, incident->alerts)
-                if (all || sent->knows)
+                if (sent->knows)
                         sent->time_held = sent->held_from = 0;
 }

@@ -18,7 +18,10 @@
  *   14:09   that ends: wait_resume()                  9             0                  5   at 14:15
  *   14:15   DOWN to sms                              15             0                  5
  *   14:20   up, and later RECOVERED to both          20             0                  5
- *   14:25   down again: wait_restart()               20            20                  0   at 14:35 */
+ *   14:25   down again: wait_restart()               20            20                  0   at 14:35
+ *
+ * A customer's alert is on no level. It waits for its own delay, which no acknowledgement pauses, and which
+ * neither causes a restart nor follows one. */
 
 #include "alerts/holds.h"
 
@@ -58,17 +61,17 @@ void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incide
  * count from the same time, or a later level could overtake the one that believes the check to be up. A
  * check that keeps flapping still reaches every level, because an alert's second RECOVERED needs 10 calm
  * minutes. Call it after account_open(), and before the incident takes the transition. */
-void wait_restart(Incident *incident);
+void wait_restart(const Value *value, Incident *incident);
 /* A finding has just set the acknowledgement aside. All delays restart, with the time that this finding has
  * lasted before. */
 void wait_restart_for_finding(const Holds *holds, Incident *incident, usec_t lasted_before);
 /* Incident.silence has just begun. Restarts the delay of each alert that has the DOWN. all: also of the
  * others. Without this they go on counting, because the silence must not postpone their DOWN. */
-void wait_restart_for_silence(Incident *incident, bool all);
+void wait_restart_for_silence(const Value *value, Incident *incident, bool all);
 
 /* Whether the check, which is down, is a job that has reported its failure. A job reports once per run, so
  * waiting does not show whether the failure is short. */
 bool job_has_reported_failure(const Value *value, const Check *check);
 
-/* Whether no alert of the check that is on duty has a shorter delay. */
+/* Whether no alert of the check that is on duty has a shorter delay. That is true for a customer. */
 bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert);

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cluster/each-host.h"
 #include "config/own-host.h"
+#include "model/path.h"
 #include "verdict/certificates.h"
 #include "verdict/pace.h"
 
@@ -143,8 +144,7 @@ static bool is_confirmed(Withholder *withholder, Holds *holds, const Incident *i
 
         assert(check); /* the rules begin nothing about a check that is gone */
 
-        is_taken_over = incident->transition->term != withholder->term && check->depends_on &&
-                        *check->depends_on;
+        is_taken_over = incident->transition->term != withholder->term && check_has_dependencies(check);
         if (!was_held && !is_taken_over && !may_be_repaired(withholder, holds, incident, check))
                 return true;
         key = g_strdup_printf("%s down %" G_GUINT64_FORMAT, incident->id, waited_until);
@@ -214,7 +214,7 @@ static bool awaits_next_down(Withholder *withholder, Holds *holds, const Inciden
         const IncidentAlert *sent;
         RuleResult down;
 
-        if (!text_is_set(alert->hours) || ended->phase != INCIDENT_RECOVERED || !next ||
+        if (!alert_may_miss_end(alert) || ended->phase != INCIDENT_RECOVERED || !next ||
                         next->phase != INCIDENT_OPEN)
                 return false;
         sent = incident_find_alert(next, alert->id);
@@ -302,6 +302,8 @@ HoldKind withhold_find(Withholder *withholder, Holds *holds, const Candidate *ca
         case NOTICE_CANNOT_PROBE:
                 if (!holds_lacks_verdict(holds, check))
                         return HOLD_AWAITS_VOTES;
+                if (alert_knows_dead_path(holds, alert, check))
+                        return HOLD_PATH_DOWN;
                 if (alert_knows_cause(holds, alert, check))
                         return HOLD_NODES_DOWN;
                 if (awaits_returning_voter(withholder, holds, check))

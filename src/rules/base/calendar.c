@@ -530,6 +530,14 @@ usec_t calendar_clocks_earlier(const Calendar *calendar, usec_t realtime_usec, u
         return (usec_t) (instant >= 0 ? instant : end_of_gap(calendar, local) - 1);
 }
 
+int64_t calendar_day(const Calendar *calendar, usec_t realtime_usec) {
+        return zone_day(calendar->zone, bounded(realtime_usec) / SECOND);
+}
+
+usec_t calendar_day_start(const Calendar *calendar, int64_t day) {
+        return (usec_t) MAX(zone_day_start(calendar->zone, day), 0) * USEC_PER_SEC;
+}
+
 char *calendar_format(const Calendar *calendar, usec_t realtime_usec) {
         g_autoptr(GDateTime) utc = g_date_time_new_from_unix_utc(
                         (int64_t) MIN(realtime_usec, (usec_t) YEAR_2200) / SECOND);

@@ -50,6 +50,9 @@ usec_t calendar_clocks_later(const Calendar *calendar, usec_t realtime_usec, use
 /* The reverse: the first instant at which they showed `span` less than the latest time that they have shown
  * by this one. If they jumped over that time, it is the last instant before the jump. */
 usec_t calendar_clocks_earlier(const Calendar *calendar, usec_t realtime_usec, usec_t span);
+/* The date that they show, and the first instant with a date. Days are counted as in base/zone.h. */
+int64_t calendar_day(const Calendar *calendar, usec_t realtime_usec);
+usec_t calendar_day_start(const Calendar *calendar, int64_t day);
 
 /* "Sun 2027-01-03 02:00:00 CET", in the calendar's zone; the caller frees it */
 char *calendar_format(const Calendar *calendar, usec_t realtime_usec);

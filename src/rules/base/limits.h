@@ -161,7 +161,8 @@
 #define HOLD_MAX_USEC (365 * USEC_PER_DAY)     /* of a window or an acknowledgement */
 
 /* status pages */
-#define PAGES_MAX 16
+#define PAGES_MAX 256
+#define PAGES_MAX_2_0 16    /* a node at LEVEL_MIN cannot read more */
 #define PAGE_BADGES_MAX 150 /* kept addresses */
 #define PAGE_CHECKS_MAX 200 /* that one page shows, and that one note names */
 #define PAGE_GROUPS_MAX 64
@@ -171,6 +172,8 @@
 #define PAGE_TITLE_MAX_BYTES 256   /* also of a note */
 #define PAGE_ASSET_MAX_BYTES 32768 /* the logo and the style sheet, each */
 #define PAGE_WORDS_MAX_BYTES 20480
+/* the logos, style sheets and words of all pages together */
+#define PAGES_ASSETS_MAX_BYTES (16 * (2 * PAGE_ASSET_MAX_BYTES + PAGE_WORDS_MAX_BYTES))
 #define NOTE_MAX_BYTES 2048 /* also the public text of a window */
 
 /* alerts */
@@ -237,9 +240,17 @@
 #define API_CALLS_MAX 32 /* of one quptime-http, that wait for the daemon */
 #define API_CONNECTIONS_MAX 96
 #define API_DEADLINE_USEC (10 * USEC_PER_SEC) /* from a request until its change is passed to the master */
+#define API_REFRESH_USEC (5 * USEC_PER_SEC)   /* of that time, to prove that this node does not lag */
 #define API_ROWS_MAX 100                      /* of one page of a list */
 #define API_WAIT_USEC (50 * USEC_PER_SEC)     /* the default, below the minute that a proxy waits */
 #define API_WAIT_MAX_USEC (10 * USEC_PER_MINUTE)
+#define WAITS_MAX 32                          /* on a node; each may hold one of the BUS_CONNECTIONS_MAX */
+#define WAIT_TROUBLE_USEC (15 * USEC_PER_SEC) /* of the nodes themselves, until a wait gives up */
+/* What all tokens together leave to people: */
+#define WAITS_RESERVED 8
+#define WINDOWS_RESERVED 32
+#define CHECKS_RESERVED 1000
+#define DOCUMENT_RESERVED_BYTES (2 * 1024 * 1024)
 #define TOKENS_MAX 256
 #define TOKEN_TARGETS_MAX 64
 #define TOKEN_CHANGES_BURST 100 /* on each node, like the next four */

@@ -4,8 +4,11 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/host-scope.h"
 #include "base/text.h"
+#include "config/host.h"
 #include "model/peer.h"
+#include "model/proxy.h"
 
 #define HTTP_PORT 80
 #define HTTPS_PORT 443
@@ -46,6 +49,16 @@ bool check_has_same_port(const Check *a, const Check *b) {
         return split_target(a, &host_a, &port_a) && split_target(b, &host_b, &port_b) && port_a == port_b;
 }
 
+/* Two offices may both have a 192.168.1.20. Only the proxy says which of them a check means. */
+static bool has_same_network(const Check *a, const Check *b) {
+        g_autofree char *host = check_target_host(a);
+
+        if (!host || !host_looks_private(host))
+                return true;
+        return !proxy_differs(
+                        proxy_is_set(a->proxy) ? a->proxy : NULL, proxy_is_set(b->proxy) ? b->proxy : NULL);
+}
+
 bool check_has_same_server(const Check *a, const Check *b) {
         g_autofree char *x = NULL, *y = NULL;
 
@@ -54,5 +67,5 @@ bool check_has_same_server(const Check *a, const Check *b) {
 
         x = server_of(a);
         y = server_of(b);
-        return g_str_equal(x, y);
+        return g_str_equal(x, y) && has_same_network(a, b);
 }

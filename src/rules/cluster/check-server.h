@@ -5,7 +5,7 @@
 
 #include "model/check.h"
 
-/* The same host, port and server name, in any spelling. */
+/* The same host, port and server name, in any spelling. For a private host, also the same proxy. */
 bool check_has_same_server(const Check *a, const Check *b);
 /* False if one of them has no port. */
 bool check_has_same_port(const Check *a, const Check *b);

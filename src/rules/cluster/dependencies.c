@@ -4,12 +4,13 @@
 #include <assert.h>
 
 #include "base/list.h"
+#include "model/path.h"
 
 typedef struct Vertex {
         Dependency dependency; /* first, so that callers get a pointer to the vertex */
         unsigned found_in;     /* the last walk that has listed it */
         unsigned n_edges, n_resolved;
-        struct Vertex *edges[]; /* for each entry of depends_on; NULL: there is no such check */
+        struct Vertex *edges[]; /* as in check_dependency_at(); NULL: there is no such check */
 } Vertex;
 
 struct DependencyGraph {
@@ -59,7 +60,7 @@ DependencyGraph *dependency_graph_free(DependencyGraph *graph) {
 }
 
 static Vertex *vertex_new(const Check *check) {
-        const unsigned n_edges = check->depends_on ? g_strv_length(check->depends_on) : 0;
+        const unsigned n_edges = check_n_dependencies(check);
         Vertex *vertex = g_malloc(sizeof(Vertex) + n_edges * sizeof(Vertex *));
 
         *vertex = (Vertex){ .dependency.check = (Check *) check, .n_edges = n_edges };
@@ -80,7 +81,8 @@ static Vertex *find_vertex(DependencyGraph *graph, const char *id_or_name) {
 /* The edges of a vertex are followed in their order. */
 static Vertex *follow_edge(DependencyGraph *graph, Vertex *from, unsigned i) {
         if (i == from->n_resolved)
-                from->edges[from->n_resolved++] = find_vertex(graph, from->dependency.check->depends_on[i]);
+                from->edges[from->n_resolved++] =
+                                find_vertex(graph, check_dependency_at(from->dependency.check, i));
         return from->edges[i];
 }
 
@@ -120,7 +122,7 @@ GPtrArray *dependencies_of(const Value *value, const Check *check) {
         GPtrArray *checks = g_ptr_array_new();
         const GPtrArray *found;
 
-        if (!check->depends_on)
+        if (!check_has_dependencies(check))
                 return checks;
         graph = dependency_graph_new(value, /* free_userdata= */ NULL);
         found = dependency_graph_walk(graph, check);

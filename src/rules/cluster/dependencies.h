@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Follows Check.depends_on within one value. */
+/* Follows Check.depends_on and Check.via within one value. */
 
 #include "cluster/value.h"
 

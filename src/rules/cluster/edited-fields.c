@@ -81,7 +81,7 @@ static const char *name_of(const Value *value, const Difference *difference, con
 
         if (difference->field->flags & FIELD_NODES)
                 return value_node_name(value, entry);
-        if (is_one_of(difference, (const char *const[]){ "checks", "depends_on", NULL }))
+        if (is_one_of(difference, (const char *const[]){ "checks", "depends_on", "via", NULL }))
                 return check_name_of(value, entry);
         return alert ? alert->name : entry;
 }
@@ -134,7 +134,8 @@ static char **entries_of(const Difference *difference, const Side *side) {
                 for (char **entry = *FIELD_AT(char **const, field, holder); entry && *entry; entry++)
                         g_ptr_array_add(entries, g_strdup(name_of(side->value, difference, *entry)));
         else if (holder && !object_field_is_empty(field, holder))
-                g_ptr_array_add(entries, g_strdup(*FIELD_AT(char *const, field, holder)));
+                g_ptr_array_add(entries, g_strdup(name_of(side->value, difference,
+                                                         *FIELD_AT(char *const, field, holder))));
         g_ptr_array_add(entries, NULL);
         return (char **) g_ptr_array_free(entries, FALSE);
 }

@@ -31,18 +31,50 @@ static int compare_order(const void *a, const void *b) {
         return x->order == y->order ? strcmp(x->id, y->id) : x->order < y->order ? -1 : 1;
 }
 
-/* Sorts only what it finds. Sorting 10,000 checks for each page would hold the loop. */
-static void add_tagged(Section *section, const Value *value, GHashTable *placed) {
-        g_autoptr(GPtrArray) found = g_ptr_array_new();
+Selectors *checks_by_tag(const Value *value) {
+        Selectors *by_tag = selectors_new();
+        size_t n;
+        Record *const *records = value_index(value, RECORD_CHECK, VALUE_WITH_TAGS, &n);
+
+        for (size_t i = 0; i < n; i++)
+                selectors_add(by_tag, ((const Check *) records[i]->object)->tags, records[i]->object);
+        return by_tag;
+}
+
+static void find_among_all(char *const *entries, const Value *value, GHashTable *placed, GPtrArray *found) {
         size_t n;
         Record *const *records = value_slice(value, RECORD_CHECK, &n);
 
-        for (size_t i = 0; section->group->tags && i < n; i++) {
+        for (size_t i = 0; entries && i < n; i++) {
                 Check *check = records[i]->object;
 
-                if (tags_select(section->group->tags, check->tags) && g_hash_table_add(placed, check))
+                if (tags_select(entries, check->tags) && g_hash_table_add(placed, check))
                         g_ptr_array_add(found, check);
         }
+}
+
+/* "shop+prod" selects only checks that have the tag "shop", or that very text as a tag. */
+static void find_in_index(
+                char *const *entries, const Selectors *by_tag, GHashTable *placed, GPtrArray *found) {
+        for (; entries && *entries; entries++) {
+                g_auto(GStrv) parts = tag_parts(*entries);
+                const char *const tags[] = { *entries, parts[0] };
+
+                for (size_t i = 0; i < (parts[1] ? 2 : 1); i++)
+                        FOREACH (Check, check, selectors_find(by_tag, tags[i]))
+                                if (tag_selects(*entries, check->tags) && g_hash_table_add(placed, check))
+                                        g_ptr_array_add(found, check);
+        }
+}
+
+/* Sorts only what it finds. Sorting 10,000 checks for each page would hold the loop. */
+static void add_tagged(Section *section, const Value *value, const Selectors *by_tag, GHashTable *placed) {
+        g_autoptr(GPtrArray) found = g_ptr_array_new();
+
+        if (by_tag)
+                find_in_index(section->group->tags, by_tag, placed, found);
+        else
+                find_among_all(section->group->tags, value, placed, found);
         g_ptr_array_sort(found, compare_order);
         g_ptr_array_extend(section->checks, found, /* func= */ NULL, /* user_data= */ NULL);
 }
@@ -55,7 +87,8 @@ static const char *label_of(const Page *page, const Check *check) {
         return NULL;
 }
 
-GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
+GArray *page_checks_indexed(
+                const Value *value, const Selectors *by_tag, const Page *page, size_t *ret_omitted) {
         GArray *shown = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(PageCheck));
         g_autoptr(GHashTable) placed = g_hash_table_new(NULL, NULL);
         const PageGroup own = { .checks = page->checks, .tags = page->tags };
@@ -71,7 +104,7 @@ GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
                 add_named(&sections[i % n], value, placed);
         room = PAGE_CHECKS_MAX - MIN(g_hash_table_size(placed), PAGE_CHECKS_MAX);
         for (unsigned i = 1; i <= n; i++)
-                add_tagged(&sections[i % n], value, placed);
+                add_tagged(&sections[i % n], value, by_tag, placed);
 
         for (unsigned i = 0; i < n; i++) {
                 g_autoptr(GPtrArray) checks = sections[i].checks;
@@ -91,6 +124,30 @@ GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
         if (ret_omitted)
                 *ret_omitted = g_hash_table_size(placed) - shown->len;
         return shown;
+}
+
+GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
+        return page_checks_indexed(value, /* by_tag= */ NULL, page, ret_omitted);
+}
+
+static bool selects_any(const Value *value, const Page *page, char *const *check_ids) {
+        for (; check_ids && *check_ids; check_ids++)
+                if (page_selects_check(page, value_object(value, RECORD_CHECK, *check_ids)))
+                        return true;
+        return false;
+}
+
+bool page_shows_any(const Value *value, const Page *page, char *const *check_ids) {
+        g_autoptr(GArray) shown = NULL;
+
+        if (!selects_any(value, page, check_ids))
+                return false;
+
+        shown = page_checks(value, page, /* ret_omitted= */ NULL);
+        for (unsigned i = 0; i < shown->len; i++)
+                if (strv_has(check_ids, g_array_index(shown, PageCheck, i).check->id))
+                        return true;
+        return false;
 }
 
 bool page_selects_tags(const Page *page, char *const *tags) {

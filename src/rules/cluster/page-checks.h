@@ -6,6 +6,7 @@
 
 #include "cluster/value.h"
 #include "model/page-look.h"
+#include "model/tags.h"
 
 /* All members are borrowed from the value and the page. */
 typedef struct PageCheck {
@@ -18,6 +19,13 @@ typedef struct PageCheck {
 /* Of PageCheck, in the order of the page, at most PAGE_CHECKS_MAX: tagged checks give way to named ones.
  * The caller frees the array. ret_omitted may be NULL. */
 GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted);
+/* page_checks() visits all checks, so 256 pages among 20,000 checks would take five million steps. A caller
+ * that goes through all pages makes this index of the checks once. The caller frees it. */
+Selectors *checks_by_tag(const Value *value);
+/* by_tag: of the same value, or NULL. */
+GArray *page_checks_indexed(
+                const Value *value, const Selectors *by_tag, const Page *page, size_t *ret_omitted);
+bool page_shows_any(const Value *value, const Page *page, char *const *check_ids);
 /* Whether the page names the check, or one of its tags. Only then can it show the check, or follow its
  * state. This visits no other check. check may be NULL. */
 bool page_selects_check(const Page *page, const Check *check);

@@ -106,7 +106,8 @@ static void put(const Value *value, const Maintenance *before, const Maintenance
                 .all = window->all,
                 .start = start,
                 .end = end,
-                .reason = window->reason };
+                .reason = window->reason,
+                .scope = window->scope };
 
         for (char **p = window->checks; p && *p; p++) {
                 const Check *check = dependencies_find(value, *p);
@@ -216,7 +217,7 @@ bool period_may_affect(const Value *value, const Period *period, const Check *ch
         g_autoptr(GPtrArray) dependencies = dependencies_of(value, check);
 
         FOREACH (const Check, other, dependencies)
-                if (period_reaches(value, period, other))
+                if (scope_includes(period->scope, check) && period_reaches(value, period, other))
                         return true;
         return period_reaches(value, period, check);
 }

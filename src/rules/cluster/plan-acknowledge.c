@@ -8,6 +8,7 @@
 #include "base/span.h"
 #include "base/text.h"
 #include "cluster/check-findings.h"
+#include "cluster/customers.h"
 #include "cluster/plan.h"
 #include "model/beat.h"
 #include "model/finding-memory.h"
@@ -15,12 +16,12 @@
 #include "model/tags.h"
 #include "wire/codec.h"
 
-static bool applies_to(const Acknowledgement *request, const Incident *incident) {
+static bool applies_to(const Value *value, const Acknowledgement *request, const Incident *incident) {
         if (!incident)
                 return false;
         if (request->until == 0)
                 return incident->ack_until > 0;
-        return incident->phase == INCIDENT_OPEN || incident_is_known(incident);
+        return incident->phase == INCIDENT_OPEN || incident_is_known_to_provider(value, incident);
 }
 
 /* Returns false if the marks are full, so that a later finding has displaced an earlier one. */
@@ -61,21 +62,35 @@ static void forget_gone_findings(Plan *plan, const char *check_id) {
         delta_put_object(plan->delta, RECORD_BEAT, beat);
 }
 
+/* A token repeats its calls. That moves the end, but is no news. */
+static bool is_repeat(const Plan *plan, const Incident *incident, const char *by, const char *reason) {
+        return plan->token && incident_acknowledged_until(incident) > plan->change->asked_at &&
+               incident->ack_until != incident->old_ack && g_strcmp0(incident->ack_by, by) == 0 &&
+               g_strcmp0(incident->ack_reason ?: "", reason) == 0;
+}
+
 static void acknowledge(Plan *plan, Incident *incident, const Acknowledgement *request) {
+        char *by = text_clean(request->by ?: "", NAME_MAX_BYTES);
+        char *reason = text_clean(request->reason ?: "", DETAIL_MAX_BYTES);
+        const bool is_news = !is_repeat(plan, incident, by, reason);
+
         if (incident->worse) {
                 cover_findings(plan->value, incident, request->until);
                 forget_gone_findings(plan, incident->transition->check->id);
         }
         g_free(incident->ack_by);
         g_free(incident->ack_reason);
-        incident->ack_by = text_clean(request->by ?: "", NAME_MAX_BYTES);
-        incident->ack_reason = text_clean(request->reason ?: "", DETAIL_MAX_BYTES);
+        g_strfreev(incident->ack_scope);
+        incident->ack_by = by;
+        incident->ack_reason = reason;
+        incident->ack_scope = plan_token_scope(plan);
         incident->ack_until = request->until;
         incident->old_ack = 0;
         if (incident->silence) /* the new one replaces a suspended one */
                 incident->silence->ack_until = 0;
         FOREACH (IncidentAlert, sent, incident->alerts)
-                sent->ack_begun = sent->knows;
+                if (is_news)
+                        sent->ack_begun = sent->knows && !entry_is_of_customer(plan->value, sent);
 }
 
 /* Adds the checks that the request names to the set. A token repeats its calls, so it is no error to it if a
@@ -88,7 +103,8 @@ static bool find_named(Plan *plan, const Acknowledgement *request, GHashTable *n
 
                 if (!check)
                         return plan_refuse_missing(plan, &check_type, *p);
-                if (!plan->token && !applies_to(request, value_incident(plan->value, check->id)))
+                if (!plan->token &&
+                                !applies_to(plan->value, request, value_incident(plan->value, check->id)))
                         return plan_refuse(plan, CHANGE_REFUSED,
                                         "The check \"%s\" is not %s. Nothing was changed.", check->name,
                                         expected);
@@ -140,7 +156,7 @@ static void warn_of_earlier_end(Plan *plan, const Acknowledgement *request, cons
         FOREACH (const Check, check, checks) {
                 const Incident *old = value_incident(plan->value, check->id);
 
-                if (!applies_to(request, old) || acknowledgement_end(old) <= request->until)
+                if (!applies_to(plan->value, request, old) || acknowledgement_end(old) <= request->until)
                         continue;
                 g_ptr_array_add(names, check->name);
                 if (!longest || acknowledgement_end(old) > acknowledgement_end(longest))
@@ -174,7 +190,7 @@ bool plan_acknowledge(Plan *plan) {
         FOREACH (const Check, check, checks) {
                 Incident *incident;
 
-                if (!applies_to(request, value_incident(plan->value, check->id)))
+                if (!applies_to(plan->value, request, value_incident(plan->value, check->id)))
                         continue;
                 incident = incident_copy(value_incident(plan->value, check->id));
                 if (request->until > 0)

@@ -59,7 +59,7 @@ static bool may_move_badges(const Plan *plan, const Page *page, const DeltaOp *o
         const Check *old, *check;
 
         if (op->kind != RECORD_CHECK)
-                return op->kind == RECORD_PAGE;
+                return op->kind == RECORD_PAGE && g_str_equal(op->id, page->id);
         old = value_object(plan->value, RECORD_CHECK, op->id);
         check = op->record ? op->record->object : NULL;
         return page_checks_may_differ(page, old, check);

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "cluster/check-server.h"
+#include "cluster/each-host.h"
 #include "cluster/plan.h"
 #include "cluster/secret-tries.h"
 #include "model/finding-returns.h"
@@ -77,6 +78,23 @@ static char **first_turns(const Plan *plan, const Check *before, const Check *af
         return g_strdupv((char *[]){ plan->change->origin, NULL });
 }
 
+/* A disabled check of each host loses its outage, but keeps its hosts. If these had to pass again, one that
+ * still fails would drop out when the check is enabled. */
+static bool keep_hosts(Plan *plan, const Check *before, const Check *after) {
+        Reachers kept;
+
+        if (!before || !after || !check_is_of_each_host(plan->value, before) ||
+                        !check_keeps_reach(before, after))
+                return false;
+        if (!after->disabled || before->disabled)
+                return true;
+        kept = *check_reach(plan->value, before);
+        kept.revision = after->revision;
+        kept.failed = NULL;
+        delta_put_object(plan->delta, RECORD_REACH, reachers_copy(&kept));
+        return true;
+}
+
 /* before may be NULL. after: NULL if the check is removed */
 static void follow_reach(Plan *plan, const char *id, const Check *before, const Check *after) {
         const bool has_record = value_find(plan->value, RECORD_REACH, id);
@@ -85,6 +103,8 @@ static void follow_reach(Plan *plan, const char *id, const Check *before, const 
         g_auto(GStrv) trying = NULL;
 
         if (has_same_target && (has_record || check_exposes_secret(plan->value, before)))
+                return;
+        if (keep_hosts(plan, before, after))
                 return;
         trying = first_turns(plan, before, after);
         if (trying)

@@ -32,6 +32,7 @@ static bool set_fields(Plan *plan, Check *check) {
                 if (named[i] && !g_strv_contains(shared_fields, check_type.fields[i].name))
                         return plan_refuse_field(plan, "fields",
                                         "only disabled, interval and timeout can be set for many checks");
+        plan_token_notes_disabling(plan, check, named);
         return true;
 }
 

@@ -45,12 +45,7 @@ static bool resolve_checks(Plan *plan, StatusNote *note) {
 }
 
 static bool is_shown_on(const Plan *plan, const StatusNote *note, const Page *page) {
-        g_autoptr(GArray) shown = page_checks(plan->value, page, /* ret_omitted= */ NULL);
-
-        for (unsigned i = 0; i < shown->len; i++)
-                if (strv_has(note->checks, g_array_index(shown, PageCheck, i).check->id))
-                        return true;
-        return note->all;
+        return note->all || page_shows_any(plan->value, page, note->checks);
 }
 
 /* A relapse would wait behind a dependency that is still acknowledged. */

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "cluster/dependencies.h"
+#include "cluster/paths.h"
 #include "cluster/plan.h"
 #include "config/validate.h"
 
@@ -14,35 +15,57 @@ static void add_dependencies(const Value *value, GPtrArray *checks, const Check 
         g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
 
         for (unsigned i = 0; i < checks->len; i++)
-                for (char **p = ((const Check *) checks->pdata[i])->depends_on; p && *p; p++) {
-                        Check *other = dependencies_find(value, *p);
+                for (unsigned j = 0; check_dependency_at(checks->pdata[i], j); j++) {
+                        Check *other = dependencies_find(value, check_dependency_at(checks->pdata[i], j));
 
                         if (other && other != except && g_hash_table_add(seen, other))
                                 g_ptr_array_add(checks, other);
                 }
 }
 
+/* The edit of a path must not spoil it for the checks behind it. */
+static bool stays_path(Plan *plan, const Check *old, const Check *check) {
+        const char *obstacle = old && check_is_path(plan->value, old) ? path_obstacle(check) : NULL;
+
+        return !obstacle || plan_refuse(plan, CHANGE_INVALID,
+                                            "Other checks are behind the line that \"%s\" tests. After this "
+                                            "change it could not test a line, because %s.",
+                                            old->name, obstacle);
+}
+
+static bool gets_other_path(const Check *old, const Check *check) {
+        return check_has_path(check) && g_strcmp0(old ? old->via : NULL, check->via) != 0;
+}
+
+static bool has_same_dependencies(const Check *old, const Check *check) {
+        return object_field_equal(object_field(&check_type, "depends_on"), old, check) &&
+               object_field_equal(object_field(&check_type, "via"), old, check);
+}
+
 bool plan_dependencies(Plan *plan, const Check *check) {
         const Check *old = value_object(plan->value, RECORD_CHECK, check->id);
-        const Field *field = object_field(&check_type, "depends_on");
         g_autoptr(GPtrArray) checks = g_ptr_array_new();
         g_autofree char *text = NULL;
         Check edited = *check;
-        unsigned index;
+        WrongDependency wrong;
 
-        if (object_field_is_empty(field, check) || (old && object_field_equal(field, old, check)))
+        if (!stays_path(plan, old, check))
+                return false;
+        if (!check_has_dependencies(check) || (old && has_same_dependencies(old, check)))
                 return true;
 
         if (old) /* other checks still use the previous name */
                 edited.name = old->name;
         g_ptr_array_add(checks, &edited);
         add_dependencies(plan->value, checks, old);
-        if (dependencies_validate(checks, /* n_first= */ 1, &index, &text) >= 0)
+        if (dependencies_validate(checks, /* n_first= */ 1, &wrong, &text) >= 0)
                 return true;
         if (plan->token) /* the cycle may pass through checks that it does not see */
                 return plan_refuse_field(
                                 plan, "depends_on", "forms a cycle; remove one of these dependencies");
-        return plan_refuse_field(plan, "depends_on", text);
+        if (wrong.index > 0) /* a cycle closes at another check, and the user must see the own field */
+                wrong.field = gets_other_path(old, check) ? "via" : "depends_on";
+        return plan_refuse_field(plan, wrong.field, text);
 }
 
 typedef struct Renaming {
@@ -90,17 +113,35 @@ static void update(Renaming *renaming, char ***references, const Check *dependen
         *references = g_strv_builder_end(updated);
 }
 
+/* Follows a rename. Returns false if the check was removed. An unknown name stays as it is. */
+static bool follow(Renaming *renaming, char **reference) {
+        const Check *old = dependencies_find(renaming->before, *reference ?: ""), *check;
+
+        if (!old || dependencies_find(renaming->after, *reference))
+                return true;
+        check = value_object(renaming->after, RECORD_CHECK, old->id);
+        if (check) {
+                g_free(*reference);
+                *reference = g_strdup(check->name ?: check->id);
+        }
+        return check;
+}
+
 static void update_checks(Plan *plan, Renaming *renaming) {
         size_t n;
         Record *const *records = value_index(renaming->after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
 
         for (size_t i = 0; i < n; i++) {
                 Check *check = records[i]->object;
+                const bool has_old_list = is_outdated(renaming, check->depends_on);
 
-                if (!is_outdated(renaming, check->depends_on))
+                if (!has_old_list && !is_outdated(renaming, (char *[]){ check->via, NULL }))
                         continue;
                 check = check_copy(check);
-                update(renaming, &check->depends_on, records[i]->object);
+                if (has_old_list)
+                        update(renaming, &check->depends_on, records[i]->object);
+                if (!follow(renaming, &check->via))
+                        g_clear_pointer(&check->via, g_free);
                 check->revision = plan->meta->version;
                 plan_affects(plan, check->name);
                 delta_put_object(plan->delta, RECORD_CHECK, check);
@@ -124,20 +165,6 @@ static void update_windows(Plan *plan, Renaming *renaming) {
                 else
                         delta_delete(plan->delta, RECORD_WINDOW, window->id);
         }
-}
-
-/* Follows a rename. Returns false if the check was removed. An unknown name stays as it is. */
-static bool follow(Renaming *renaming, char **reference) {
-        const Check *old = dependencies_find(renaming->before, *reference ?: ""), *check;
-
-        if (!old || dependencies_find(renaming->after, *reference))
-                return true;
-        check = value_object(renaming->after, RECORD_CHECK, old->id);
-        if (check) {
-                g_free(*reference);
-                *reference = g_strdup(check->name ?: check->id);
-        }
-        return check;
 }
 
 static void follow_all(Renaming *renaming, char **references) {

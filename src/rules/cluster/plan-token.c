@@ -197,6 +197,16 @@ static bool admits_body(Plan *plan, const ObjectType *type) {
         return admitted;
 }
 
+/* Another token of the owner may have put it, with other tags or rights. */
+static bool may_change_window(Plan *plan, const Maintenance *stored) {
+        if (!token_sees_window(plan->value, plan->token, stored))
+                return forbid(plan, "name", "The window covers checks that this token does not see.");
+        if (text_is_set(stored->announce) && !api_token_allows(plan->token, BUS_ACTION_ANNOUNCE))
+                return forbid(plan, "name",
+                                "The window is announced, so the token needs the right announce.");
+        return true;
+}
+
 static bool admits_object(Plan *plan) {
         const DocumentList *list = document_list_of(plan->change->object_kind);
         const void *stored;
@@ -205,6 +215,8 @@ static bool admits_object(Plan *plan) {
                 return forbid(plan, /* field= */ NULL, "A token can change only checks and windows.");
         stored = plan_find(plan, list, plan->change->target);
         if (stored && !owns(plan, list->type, stored))
+                return false;
+        if (stored && list->type == &maintenance_type && !may_change_window(plan, stored))
                 return false;
         return plan->change->kind == CHANGE_REMOVE || admits_body(plan, list->type);
 }
@@ -241,91 +253,6 @@ bool plan_token_admits_request(Plan *plan) {
         }
 }
 
-/* ---- what the token does not choose ---- */
-
-static void complete_check(const Plan *plan, Check *check) {
-        const ApiToken *token = plan->token;
-
-        if (token->default_alerts == DEFAULT_ALERTS_UNSET)
-                check->no_default_alerts = tags_have_alert(plan->value, check->tags);
-        else
-                check->no_default_alerts = token->default_alerts == DEFAULT_ALERTS_OFF;
-        if (check->type == CHECK_HTTP && !api_token_may_probe_any(token))
-                check->follow = FOLLOW_OFF;
-}
-
-void plan_token_completes(const Plan *plan, const ObjectType *type, void *object) {
-        char **owner;
-
-        assert(plan->token);
-        assert(type == &check_type || type == &maintenance_type);
-
-        owner = FIELD_AT(char *, object_field(type, "owner"), object);
-        g_free(*owner);
-        *owner = g_strdup(plan->token->owner);
-        if (type == &check_type)
-                complete_check(plan, object);
-}
-
-static bool changes_alerts(const Delta *delta) {
-        FOREACH (const DeltaOp, op, delta->ops)
-                if (op->kind == RECORD_ALERT)
-                        return true;
-        return false;
-}
-
-/* Whether tokens write the owner's checks, and the user has chosen the default alerts for none of them. */
-static bool leaves_default_alerts_open(const Value *value, const char *owner) {
-        size_t n;
-        Record *const *records = value_slice(value, RECORD_TOKEN, &n);
-        bool has_token = false;
-
-        for (size_t i = 0; i < n; i++) {
-                const ApiToken *token = records[i]->object;
-
-                if (!api_token_owns(token, owner) || !api_token_allows(token, BUS_ACTION_CONFIGURE))
-                        continue;
-                if (token->default_alerts != DEFAULT_ALERTS_UNSET)
-                        return false;
-                has_token = true;
-        }
-        return has_token;
-}
-
-/* A preview gave up the default alerts for the alert with its tag. If that one is removed, disabled or loses
- * the tag, the preview would fail unheard until its next PUT. */
-void plan_token_follows_alerts(Plan *plan) {
-        _cleanup_(value_unrefp) Value *after = NULL;
-        Record *const *records;
-        size_t n;
-
-        assert(plan);
-
-        (void) value_slice(plan->value, RECORD_TOKEN, &n);
-        if (n == 0 || !changes_alerts(plan->delta))
-                return;
-
-        after = value_apply(plan->value, plan->delta);
-        records = value_index(after, RECORD_CHECK, VALUE_OWNED, &n);
-        for (size_t i = 0; i < n; i++) {
-                const Check *check = records[i]->object;
-                bool has_alert;
-                Check *copy;
-
-                if (!leaves_default_alerts_open(after, check->owner))
-                        continue;
-                has_alert = tags_have_alert(after, check->tags);
-                if (has_alert == check->no_default_alerts ||
-                                has_alert == tags_have_alert(plan->value, check->tags))
-                        continue;
-
-                copy = check_copy(check);
-                copy->no_default_alerts = has_alert;
-                copy->revision = plan->meta->version;
-                delta_put_object(plan->delta, RECORD_CHECK, copy);
-        }
-}
-
 /* ---- the delta ---- */
 
 static bool may_publish(Plan *plan, const Check *check) {
@@ -353,6 +280,17 @@ static bool may_probe(Plan *plan, const Check *check) {
         return true;
 }
 
+/* Each owner has a quota, but many owners together could fill the cluster. */
+static bool leaves_room(Plan *plan, RecordKind kind, size_t max, const char *plural) {
+        size_t n;
+
+        (void) value_slice(plan->value, kind, &n);
+        return n < max ||
+               plan_refuse(plan, CHANGE_REFUSED,
+                               "The cluster has %zu %s, and keeps the rest of its room for people.", n,
+                               plural);
+}
+
 /* old or new may be NULL, here and below. */
 static bool judge_check(Plan *plan, const Check *old, const Check *new) {
         if (old && !(owns(plan, &check_type, old) && has_only_own_tags(plan, old) && may_publish(plan, old)))
@@ -366,7 +304,8 @@ static bool judge_check(Plan *plan, const Check *old, const Check *new) {
         if (!old && token_n_checks(plan->value, plan->token) >= OWNER_CHECKS_MAX)
                 return forbid(plan, /* field= */ NULL, "The owner of this token already has %d checks.",
                                 OWNER_CHECKS_MAX);
-        return may_publish(plan, new) && may_probe(plan, new);
+        return may_publish(plan, new) && may_probe(plan, new) &&
+               (old || leaves_room(plan, RECORD_CHECK, CHECKS_MAX - CHECKS_RESERVED, "checks"));
 }
 
 /* A window on a node also covers the checks that run there, whatever their tags: cluster/hosts.h. */
@@ -395,7 +334,8 @@ static bool judge_window(Plan *plan, const Maintenance *old, const Maintenance *
                 return forbid(plan, /* field= */ NULL, "The owner of this token already has %d windows.",
                                 OWNER_WINDOWS_MAX);
         return spares_nodes(plan, new) &&
-               ends_in_time(plan, usec_add(new->start, maintenance_duration(new)));
+               ends_in_time(plan, usec_add(new->start, maintenance_duration(new))) &&
+               (old || leaves_room(plan, RECORD_WINDOW, WINDOWS_MAX - WINDOWS_RESERVED, "windows"));
 }
 
 static bool sees_check(const Plan *plan, const char *check_id) {

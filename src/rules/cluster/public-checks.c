@@ -9,6 +9,7 @@ static const Field fields[] = {
         FIELD(PublicCheck, name, FIELD_STRING),
         FIELD(PublicCheck, services, FIELD_STRV),
         FIELD(PublicCheck, impact, FIELD_STRING),
+        FIELD(PublicCheck, pages, FIELD_STRV),
 };
 const ObjectType public_check_type = OBJECT_TYPE(PublicCheck, "check", fields);
 
@@ -30,9 +31,10 @@ static void add_service(GHashTable *table, const Check *check, const Check *serv
 GHashTable *public_services(const Value *value) {
         GHashTable *table = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, services_free);
         g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
+        _cleanup_(selectors_freep) Selectors *by_tag = pages->len > 1 ? checks_by_tag(value) : NULL;
 
         FOREACH (const Page, page, pages) {
-                g_autoptr(GArray) shown = page_checks(value, page, /* ret_omitted= */ NULL);
+                g_autoptr(GArray) shown = page_checks_indexed(value, by_tag, page, /* ret_omitted= */ NULL);
 
                 for (unsigned i = 0; i < shown->len; i++) {
                         const Check *service = g_array_index(shown, PageCheck, i).check;

@@ -20,5 +20,6 @@ typedef struct PublicCheck {
         char *name;
         char **services; /* names of checks */
         char *impact;    /* a name of NoteImpact: the worst state of these services, without any notes */
+        char **pages;    /* names of those that show the check itself, and so its notes */
 } PublicCheck;
 DECLARE_OBJECT(PublicCheck, public_check);

@@ -9,6 +9,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "cluster/check-server.h"
+#include "cluster/paths.h"
 #include "config/host.h"
 #include "config/own-host.h"
 #include "model/kinds.h"
@@ -59,10 +60,14 @@ TargetPlace check_target_place(const Value *value, const Check *check) {
 
         assert(value);
 
-        if (own != PLACE_EXEMPT && value_level(value) >= LEVEL_2_1 && has_several_hosts(value))
+        /* The tunnels of all nodes end in one office, so one that is dead is no outage of that line. */
+        if (own != PLACE_EXEMPT && value_level(value) >= LEVEL_2_1 && has_several_hosts(value) &&
+                        !check_is_path(value, check))
                 return own;
         if (is_exempt(check))
                 return PLACE_EXEMPT;
+        if (check_has_path(check)) /* whatever its name is, only the nodes with the line reach it */
+                return PLACE_PRIVATE;
         host = check->type == CHECK_DNS ? g_strdup(check->target) : check_target_host(check);
         if (host && host_looks_private(host))
                 return PLACE_PRIVATE;
@@ -123,7 +128,8 @@ void earned_add(Earned *earned, int rank, TargetPlace place, const Observation *
 }
 
 static bool has_same_way(const Check *before, const Check *after) {
-        return object_field_equal(object_field(&check_type, "resolvers"), before, after) &&
+        return check_has_path(before) == check_has_path(after) &&
+               object_field_equal(object_field(&check_type, "resolvers"), before, after) &&
                object_field_equal(object_field(&check_type, "proxy"), before, after);
 }
 

@@ -9,9 +9,9 @@
  *
  * Once a probe has passed at a private target, the master commits these nodes as the check's Reachers, and
  * check_voters() chooses only among them. The other nodes keep trying. A node that has passed there keeps
- * its vote, until the check gets another server, resolver or proxy, or is disabled. A vote that was earned
- * at a public address ends when the name leads that node to a private one. verdict/earned.c is the master's
- * part. */
+ * its vote, until the check gets another server, resolver or proxy, or is disabled. A check of each host
+ * keeps its votes then too. A vote that was earned at a public address ends when the name leads that node to
+ * a private one. verdict/earned.c is the master's part. */
 
 #include "cluster/value.h"
 #include "model/observation.h"

@@ -12,13 +12,16 @@
 #include "cluster/beat-url.h"
 #include "cluster/dependencies.h"
 #include "cluster/hosts.h"
+#include "cluster/leftovers.h"
 #include "cluster/lost-addresses.h"
+#include "cluster/owned-fields.h"
 #include "cluster/page-checks.h"
 #include "cluster/second-checks.h"
 #include "config/diagnostic.h"
 #include "config/own-host.h"
 #include "model/page-css.h"
 #include "model/page-words.h"
+#include "model/path.h"
 #include "model/remedy.h"
 #include "model/tags.h"
 
@@ -280,6 +283,34 @@ static void compare_folded(Comparison *c, const Page *old, const Page *page) {
         }
 }
 
+/* The names that several services of one group have, in words. The caller frees the array. */
+static GPtrArray *find_doubled_names(const GArray *shown) {
+        g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, nullptr);
+        GPtrArray *doubled = entries_new();
+
+        for (unsigned i = 0; i < shown->len; i++) {
+                const PageCheck *service = &g_array_index(shown, PageCheck, i);
+                g_autofree char *entry = service->group ? g_strdup_printf("\"%s\" in %s", service->label,
+                                                                          service->group)
+                                                        : g_strdup_printf("\"%s\"", service->label);
+
+                if (!g_hash_table_add(seen, g_strdup(entry)) &&
+                                !g_ptr_array_find_with_equal_func(doubled, entry, g_str_equal, nullptr))
+                        g_ptr_array_add(doubled, g_steal_pointer(&entry));
+        }
+        return doubled;
+}
+
+/* Visitors cannot tell such services apart. */
+static void compare_doubled_names(Comparison *c, const char *subject, const GArray *was, const GArray *is) {
+        g_autoptr(GPtrArray) before = find_doubled_names(was), doubled = find_doubled_names(is);
+
+        for (unsigned i = doubled->len; i-- > 0;)
+                if (g_ptr_array_find_with_equal_func(before, doubled->pdata[i], g_str_equal, nullptr))
+                        g_ptr_array_remove_index(doubled, i);
+        say_list(c, subject, "shows several services as", doubled);
+}
+
 /* "de" and "de-CH" are one language. */
 static bool is_same_language(const Page *a, const Page *b) {
         const char *x = text_is_set(a->language) ? a->language : "en",
@@ -324,6 +355,7 @@ static void compare_page(Comparison *c, const Page *old, const Page *page) {
         compare_targets(c, was, page, is);
         compare_labels(c, subject, old, page);
         compare_badges(c, subject, old, was, page, is);
+        compare_doubled_names(c, subject, was, is);
         compare_css(c, old, page);
         compare_folded(c, old, page);
         compare_words(c, old, page);
@@ -441,15 +473,51 @@ static void say_reach(Comparison *c, const Maintenance *window) {
         say_list(c, subject, "holds back CANNOT PROBE, but not DOWN, for", probed);
 }
 
+static bool is_on_a_page(const Value *value, const Maintenance *window) {
+        g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
+        _cleanup_(selectors_freep) Selectors *by_tag = checks_by_tag(value);
+
+        FOREACH (const Page, page, pages) {
+                g_autoptr(GArray) shown =
+                                page_checks_indexed(value, by_tag, page, /* ret_omitted= */ nullptr);
+
+                for (unsigned i = 0; i < shown->len; i++)
+                        if (window_covers(value, window, g_array_index(shown, PageCheck, i).check))
+                                return true;
+        }
+        return false;
+}
+
+static bool announces_anew(const Maintenance *old, const Maintenance *window) {
+        static const char *const fields[] = { "announce", "checks", "tags", "all" };
+
+        if (!text_is_set(window->announce))
+                return false;
+        for (size_t i = 0; old && i < G_N_ELEMENTS(fields); i++)
+                if (!object_field_equal(object_field(&maintenance_type, fields[i]), old, window))
+                        return true;
+        return !old;
+}
+
+static void compare_announcement(Comparison *c, const Maintenance *window) {
+        if (announces_anew(value_object(c->before, RECORD_WINDOW, window->id), window) &&
+                        !is_on_a_page(c->after, window))
+                say(c, g_strdup_printf("no status page shows a check of window %s, so no one reads its "
+                                       "announcement",
+                                       window->name));
+}
+
 static void compare_windows(Comparison *c) {
         g_autoptr(GPtrArray) windows = value_in_order(c->before, RECORD_WINDOW);
         g_autoptr(GPtrArray) present = value_in_order(c->after, RECORD_WINDOW);
 
         FOREACH (const Maintenance, old, windows)
                 compare_window(c, old, value_object(c->after, RECORD_WINDOW, old->id));
-        FOREACH (const Maintenance, window, present)
+        FOREACH (const Maintenance, window, present) {
                 if (gains_any_node(c, window))
                         say_reach(c, window);
+                compare_announcement(c, window);
+        }
 }
 
 /* ---- alerts ---- */
@@ -534,6 +602,22 @@ static bool loses_dependency(const Comparison *c, const Check *old) {
                         return true;
         }
         return false;
+}
+
+static bool loses_path(const Comparison *c, const Check *old, const Check *check) {
+        const Check *path = check_has_path(old) ? dependencies_find(c->before, old->via) : NULL;
+
+        return path && !successor(c, path) && !check_has_path(check);
+}
+
+static void compare_paths(Comparison *c) {
+        g_autoptr(GPtrArray) exposed = entries_new();
+
+        FOREACH (const Changed, changed, c->changed)
+                if (changed->old && changed->new && loses_path(c, changed->old, changed->new))
+                        g_ptr_array_add(exposed, g_strdup(name_of(changed->new)));
+        say_list(c, "without the check of their line,", "a dead line now causes DOWN or CANNOT PROBE for",
+                        exposed);
 }
 
 static void compare_dependencies(Comparison *c) {
@@ -637,13 +721,14 @@ static void compare_beat_keys(Comparison *c) {
 }
 
 bool side_effects_are_possible(const Value *before) {
-        size_t n, n_pages, n_windows;
+        size_t n, n_pages, n_windows, n_tokens;
         Record *const *records = value_slice(before, RECORD_CHECK, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Check *check = records[i]->object;
 
-                if (check->type == CHECK_BEAT || check->nodes || check->depends_on)
+                if (check->type == CHECK_BEAT || check->nodes || check_has_dependencies(check) ||
+                                check->owner)
                         return true;
         }
         records = value_slice(before, RECORD_ALERT, &n);
@@ -652,11 +737,12 @@ bool side_effects_are_possible(const Value *before) {
                         return true;
         (void) value_slice(before, RECORD_PAGE, &n_pages);
         (void) value_slice(before, RECORD_WINDOW, &n_windows);
-        return n_pages + n_windows > 0;
+        (void) value_slice(before, RECORD_TOKEN, &n_tokens);
+        return n_pages + n_windows + n_tokens > 0;
 }
 
 static bool matters(const Changed *changed) {
-        static const char *const fields[] = { "name", "tags", "token", "depends_on", "order", "nodes",
+        static const char *const fields[] = { "name", "tags", "token", "depends_on", "via", "order", "nodes",
                 "target" };
 
         if (!changed->old || !changed->new)
@@ -694,9 +780,12 @@ void side_effects_warn(const Value *before, const Value *after, GPtrArray *warni
         compare_windows(&c);
         compare_alerts(&c);
         compare_dependencies(&c);
+        compare_paths(&c);
         if (has_lost_a_target(&c))
                 second_checks_warn(before, after, warnings);
         compare_beats(&c);
         compare_nodes(&c);
         compare_beat_keys(&c);
+        owned_fields_warn(before, after, warnings);
+        leftovers_warn(before, after, warnings);
 }

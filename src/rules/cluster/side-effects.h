@@ -2,9 +2,9 @@
 #pragma once
 
 /* What else a change does: what becomes public or leaves a page, which labels, badges and windows are
- * dropped, what a window on a node covers, which alerts a tag adds or removes, and which beat URLs stop
- * working. It compares two values, so the way in which the change was made does not matter. The sentences
- * fit a preview as well. */
+ * dropped, what a window on a node covers, which alerts a tag adds or removes, which beat URLs stop working,
+ * and what a pipeline will undo. It compares two values, so the way in which the change was made does not
+ * matter. The sentences fit a preview as well. */
 
 #include "cluster/value.h"
 

@@ -11,6 +11,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "model/kinds.h"
+#include "model/path.h"
 
 #define CHUNK_MAX 64 /* records */
 
@@ -29,8 +30,8 @@ static int compare_names(const void *a, const void *b) {
         return strcmp(((const Record *) a)->name, ((const Record *) b)->name) ?: compare_ids(a, b);
 }
 
-static int compare_names_at(const void *a, const void *b) {
-        return compare_names(*(Record *const *) a, *(Record *const *) b);
+static int compare_by_rule(const void *a, const void *b, void *rule) {
+        return ((const ListRule *) rule)->compare(*(Record *const *) a, *(Record *const *) b);
 }
 
 static const Check *check_of(const Record *record) {
@@ -52,7 +53,15 @@ static size_t is_node_check(const Record *record) {
 }
 
 static size_t is_dependent(const Record *record) {
-        return check_of(record)->depends_on && *check_of(record)->depends_on;
+        return check_has_dependencies(check_of(record));
+}
+
+static size_t has_path(const Record *record) {
+        return check_has_path(check_of(record));
+}
+
+static int compare_paths(const void *a, const void *b) {
+        return g_strcmp0(check_of(a)->via, check_of(b)->via) ?: compare_ids(a, b);
 }
 
 static size_t count_own_alerts(const Record *record) {
@@ -83,6 +92,7 @@ static const ListRule all_rule = { compare_ids, is_any }, name_rule = { compare_
 static const ListRule index_rules[_VALUE_INDEX_MAX] = {
         [VALUE_NODE_CHECKS] = { compare_ids, is_node_check },
         [VALUE_DEPENDENTS] = { compare_ids, is_dependent },
+        [VALUE_WITH_PATH] = { compare_paths, has_path },
         [VALUE_WITH_ALERTS] = { compare_ids, count_own_alerts },
         [VALUE_WITH_TAGS] = { compare_ids, count_tags },
         [VALUE_WITH_PROGRAM] = { compare_ids, count_program_seconds },
@@ -114,8 +124,8 @@ static SliceList list_select(const ListRule *rule, const SliceList *from) {
                 list.records[list.n++] = from->records[i];
                 list.weight += weight;
         }
-        if (list.n > 1 && rule == &name_rule)
-                qsort(list.records, list.n, sizeof(Record *), compare_names_at);
+        if (list.n > 1 && rule->compare != compare_ids)
+                qsort_r(list.records, list.n, sizeof(Record *), compare_by_rule, (void *) rule);
         return list;
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/names.h"
 #include "base/text.h"
+#include "cluster/dependencies.h"
 #include "cluster/page-checks.h"
 #include "model/tags.h"
 
@@ -35,10 +36,34 @@ bool tags_have_alert(const Value *value, char *const *tags) {
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = records[i]->object;
 
-                if (!alert->disabled && tags_select(alert->tags, tags))
+                if (!alert->disabled && !alert->customer && tags_select(alert->tags, tags))
                         return true;
         }
         return false;
+}
+
+bool token_sees_window(const Value *value, const ApiToken *token, const Maintenance *window) {
+        assert(token);
+        assert(window);
+
+        for (char **entry = window->tags; entry && *entry; entry++)
+                if (!api_token_covers(token, *entry))
+                        return false;
+        for (char **reference = window->checks; reference && *reference; reference++) {
+                const Check *check = dependencies_find(value, *reference);
+
+                if (check && !api_token_sees(token, check))
+                        return false;
+        }
+        return token->all || !window->all;
+}
+
+bool token_reads_check(const ApiToken *token, const Check *check) {
+        return api_token_owns(token, check->owner) && api_token_sees(token, check);
+}
+
+bool token_reads_window(const Value *value, const ApiToken *token, const Maintenance *window) {
+        return api_token_owns(token, window->owner) && token_sees_window(value, token, window);
 }
 
 size_t token_n_checks(const Value *value, const ApiToken *token) {

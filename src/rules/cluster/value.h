@@ -19,7 +19,8 @@ typedef uint64_t RecordKinds;
  * pass over all records. */
 typedef enum ValueIndex {
         VALUE_NODE_CHECKS,  /* RECORD_CHECK: of type node */
-        VALUE_DEPENDENTS,   /* RECORD_CHECK: with depends_on */
+        VALUE_DEPENDENTS,   /* RECORD_CHECK: with depends_on or via */
+        VALUE_WITH_PATH,    /* RECORD_CHECK: with via, and sorted by that */
         VALUE_WITH_ALERTS,  /* RECORD_CHECK: with alert_ids, each of which weighs 1 */
         VALUE_WITH_TAGS,    /* RECORD_CHECK: with tags, each of which weighs 1 */
         VALUE_WITH_PROGRAM, /* RECORD_CHECK: enabled, and needs one; weighs the seconds of its timeout */

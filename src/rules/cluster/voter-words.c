@@ -99,7 +99,11 @@ static void append_private_note(GString *text, const Value *value, const Check *
                                 "count",
                                 "have failed while another node passed, so the nodes that are away still "
                                 "count");
-        append_clause(text, value, ~reached.mask, "has not reached it", "have not reached it");
+        if (check_logs_in_first(check)) /* only the node itself knows how far its tries get */
+                append_clause(text, value, ~reached.mask, "has not passed the check with its login",
+                                "have not passed the check with their logins");
+        else
+                append_clause(text, value, ~reached.mask, "has not reached it", "have not reached it");
 }
 
 char *voters_note(const Value *value, const Check *check, Earned earned) {

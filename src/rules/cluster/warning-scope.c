@@ -9,6 +9,7 @@
 #include "base/list.h"
 #include "cluster/changed-checks.h"
 #include "cluster/dependencies.h"
+#include "cluster/paths.h"
 #include "config/endless-windows.h"
 #include "config/warnings.h"
 #include "model/tags.h"
@@ -195,9 +196,12 @@ static void add_dependents(Scope *scope, const Check *check) {
         size_t n;
         Record *const *dependents = value_index(scope->after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
 
-        for (size_t i = 0; i < n; i++)
-                if (is_among(((const Check *) dependents[i]->object)->depends_on, check))
+        for (size_t i = 0; i < n; i++) {
+                const Check *other = dependents[i]->object;
+
+                if (is_among(other->depends_on, check) || check_names_path(other, check))
                         g_ptr_array_add(scope->ids, dependents[i]->id);
+        }
 }
 
 static void add_for_disabled(Scope *scope, const Check *check) {
@@ -213,8 +217,12 @@ static void add_for_check(Scope *scope, const char *id) {
 
         if (old)
                 add_for_old(scope, old, check);
-        if (check)
+        if (check) {
                 add_named(scope, check->depends_on);
+                add_named(scope, (char *[]){ check->via, NULL });
+        }
+        if (check && check->nodes && check_is_path(scope->after, check)) /* see survey_hosts() */
+                add_dependents(scope, check);
         if (check && check->disabled)
                 add_for_disabled(scope, check);
         else if (check && check->after_usec > (old && !old->disabled ? old->after_usec : 0))

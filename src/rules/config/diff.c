@@ -49,6 +49,8 @@ Difference *difference_free(Difference *difference) {
         g_free(difference->setting);
         g_free(difference->from);
         g_free(difference->to);
+        g_strfreev(difference->unused_tokens);
+        g_strfreev(difference->unused_pages);
         g_free(difference);
         return NULL;
 }

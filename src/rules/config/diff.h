@@ -18,6 +18,7 @@ typedef struct Difference {
         char *from;         /* DIFFERENCE_CHANGED only: texts for people, one line, secrets as "***" */
         char *to;
         size_t n_dropped; /* pending notifications; set by core/edit.c, on one difference of the alert */
+        char **unused_tokens, **unused_pages; /* names; set by cluster/leftovers.h, on a removed check */
 } Difference;
 Difference *difference_free(Difference *difference);
 DEFINE_CLEANUP(Difference, difference_free);

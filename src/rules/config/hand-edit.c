@@ -118,7 +118,7 @@ static void drop_peers(Document *document) {
 /* "quctl restore --missing" gives references back to checks whose secrets it cannot read. */
 static void keep_secrets_of_relinked(Document *edited, const Document *current) {
         g_autoptr(GHashTable) present = document_list_index(&document_lists[DOCUMENT_CHECKS], current);
-        static const char *const references[] = { "alert_ids", "suppress_alert_ids", "depends_on" };
+        static const char *const references[] = { "alert_ids", "suppress_alert_ids", "depends_on", "via" };
 
         FOREACH (Check, check, edited->checks) {
                 const Check *old = g_hash_table_lookup(present, check->id ?: "");

@@ -41,6 +41,7 @@ room_sources = files(
         'validate-page.c',
         'validate-probe.c',
         'validate-schedule.c',
+        'validate-turn.c',
         'validate-usable.c',
         'validate.c',
         'warnings-alerts.c',

@@ -2,6 +2,7 @@
 #include "config/missing.h"
 
 #include "base/list.h"
+#include "model/api-token.h"
 #include "model/document-list.h"
 
 static bool rename_one(char **id, GHashTable *new_ids) {
@@ -16,7 +17,7 @@ static bool rename_one(char **id, GHashTable *new_ids) {
 
 /* The type of the objects that the field refers to, or NULL. */
 static const ObjectType *referred_by(const Field *field) {
-        static const char *const to_checks[] = { "check", "checks", "depends_on", NULL };
+        static const char *const to_checks[] = { "check", "checks", "depends_on", "via", NULL };
         static const char *const to_alerts[] = { "alert_ids", "suppress_alert_ids", NULL };
 
         if (g_strv_contains(to_checks, field->name))
@@ -117,4 +118,55 @@ void document_keep_missing(Document *backup, const Document *current, GHashTable
         for (size_t i = DOCUMENT_CHECKS; i < DOCUMENT_N_LISTS; i++)
                 drop_present(&document_lists[i], backup, current, new_ids);
         (void) references_rename(&document_type, backup, new_ids);
+}
+
+/* ---- what pipelines own ---- */
+
+static bool has_token(const GPtrArray *tokens, const char *owner) {
+        FOREACH (const TokenInfo, info, tokens)
+                if (api_token_owns(&info->token, owner))
+                        return true;
+        return false;
+}
+
+/* The caller frees the array and its elements. */
+static GPtrArray *take_owned(const DocumentList *list, Document *missing, const GPtrArray *tokens) {
+        const Field *owner = object_field(list->type, "owner");
+        GPtrArray *objects = document_list_get(list, missing), *owned = g_ptr_array_new();
+
+        for (unsigned i = list_length(objects); i-- > 0;)
+                if (has_token(tokens, *FIELD_AT(char *, owner, objects->pdata[i])))
+                        g_ptr_array_insert(owned, 0, g_ptr_array_steal_index(objects, i));
+        return owned;
+}
+
+static bool is_named_in(Document *document, const Check *check) {
+        g_autoptr(GHashTable) unchanged = g_hash_table_new(g_str_hash, g_str_equal);
+
+        (void) g_hash_table_add(unchanged, check->id ?: check->name);
+        (void) g_hash_table_add(unchanged, check->name);
+        return rename_in(&document_type, document, &check_type, unchanged);
+}
+
+GPtrArray *document_drop_owned(Document *missing, const GPtrArray *tokens) {
+        g_autoptr(GPtrArray) checks = take_owned(&document_lists[DOCUMENT_CHECKS], missing, tokens);
+        g_autoptr(GPtrArray) windows = take_owned(&document_lists[DOCUMENT_WINDOWS], missing, tokens);
+        GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+
+        /* A check that stays may name a further one, so the search begins again. */
+        for (unsigned i = 0; i < checks->len;)
+                if (is_named_in(missing, checks->pdata[i])) {
+                        g_ptr_array_add(missing->checks, g_ptr_array_steal_index(checks, i));
+                        i = 0;
+                } else
+                        i++;
+        FOREACH (Check, check, checks) {
+                g_ptr_array_add(names, g_strdup(check->name));
+                (void) check_free(check);
+        }
+        FOREACH (Maintenance, window, windows) {
+                g_ptr_array_add(names, g_strdup(window->name));
+                (void) maintenance_free(window);
+        }
+        return names;
 }

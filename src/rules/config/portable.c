@@ -50,18 +50,23 @@ static GHashTable *names_for(const Names *names, const Field *field) {
                                                                                             : NULL;
 }
 
+static void use_name(GHashTable *names, char **reference) {
+        const char *name = *reference ? g_hash_table_lookup(names, *reference) : NULL;
+
+        if (name) {
+                g_free(*reference);
+                *reference = g_strdup(name);
+        }
+}
+
 static void refer_by_name(const ObjectType *type, void *object, const Names *names) {
+        if (type == &check_type)
+                use_name(names->checks, &((Check *) object)->via);
         for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
                 GHashTable *table = names_for(names, field);
 
-                for (char **p = table ? *FIELD_AT(char **, field, object) : NULL; p && *p; p++) {
-                        const char *name = g_hash_table_lookup(table, *p);
-
-                        if (name) {
-                                g_free(*p);
-                                *p = g_strdup(name);
-                        }
-                }
+                for (char **p = table ? *FIELD_AT(char **, field, object) : NULL; p && *p; p++)
+                        use_name(table, p);
         }
 }
 

@@ -390,7 +390,7 @@ int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnosti
         return preset_parse(alert->type_name, stored_text(alert), ret, ret_tree, reterr);
 }
 
-bool alert_is_on_call(const Alert *alert) {
+static bool preset_lets_share(const Alert *alert) {
         _cleanup_(preset_freep) Preset *preset = NULL;
 
         /* Parsing is slow, and most presets lack the key. */
@@ -400,8 +400,18 @@ bool alert_is_on_call(const Alert *alert) {
                preset->shares_incidents;
 }
 
+/* As for Alertmanager: the key is one of the labels that identify the incident. */
+static bool has_key_among_labels(const Alert *alert) {
+        return alert_is_per_incident(alert) && alert_labels_opening(alert) &&
+               strstr(stored_text(alert), ".Incident");
+}
+
+bool alert_is_on_call(const Alert *alert) {
+        return has_key_among_labels(alert) || preset_lets_share(alert);
+}
+
 bool alert_shares_incidents(const Alert *alert) {
-        return !alert->separate && alert_is_on_call(alert);
+        return !alert->separate && preset_lets_share(alert);
 }
 
 bool alert_labels_opening(const Alert *alert) {

@@ -24,10 +24,9 @@ int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tr
 /* The preset that is stored with the alert, or else the built-in one. */
 int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr);
 
-/* Whether its service calls a person for a new incident, and for no update. Such a preset lets checks share
- * an incident. */
+/* Whether its service calls a person for a new key, and for no update. */
 bool alert_is_on_call(const Alert *alert);
-/* The same, unless the alert declines to share. */
+/* Whether its preset lets checks share an incident, and the alert does not decline that. */
 bool alert_shares_incidents(const Alert *alert);
 /* Whether its preset has .Opening.Tags. */
 bool alert_labels_opening(const Alert *alert);

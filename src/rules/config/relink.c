@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "model/document-list.h"
+#include "model/path.h"
 
 /* The checks or the alerts, by ID and by name. */
 typedef struct Targets {
@@ -160,8 +161,9 @@ static GHashTable *dependencies_of(const Relink *relink, const Check *check) {
 
                 if (!next || !g_hash_table_add(ids, next->id))
                         continue;
-                for (char **p = next->depends_on; p && *p; p++)
-                        g_ptr_array_add(queue, g_hash_table_lookup(relink->checks.after, *p));
+                for (unsigned j = 0; check_dependency_at(next, j); j++)
+                        g_ptr_array_add(queue, g_hash_table_lookup(relink->checks.after,
+                                                               check_dependency_at(next, j)));
         }
         return ids;
 }
@@ -181,7 +183,23 @@ static void drop_inherited(const Relink *relink, const Check *saved, Check *chec
         }
 }
 
+static void relink_path(const Relink *relink, const Check *saved, Check *check) {
+        const Check *path = lost_target(relink, &relink->checks, saved->via);
+        g_autoptr(GHashTable) indirect = NULL;
+
+        if (!path || check_has_path(check))
+                return;
+        indirect = dependencies_of(relink, path);
+        if (g_hash_table_contains(indirect, check->id))
+                return leave_out(relink, &relink->checks, path, "the dependencies would form a cycle");
+        if (path_obstacle(path))
+                return leave_out(relink, &relink->checks, path, path_obstacle(path));
+        g_free(check->via);
+        check->via = g_strdup(path->name);
+}
+
 static void relink_check(const Relink *relink, const Check *saved, Check *check) {
+        relink_path(relink, saved, check);
         relink_list(relink, &relink->alerts, saved->alert_ids, &check->alert_ids, check->suppress_alert_ids);
         relink_list(relink, &relink->alerts, saved->suppress_alert_ids, &check->suppress_alert_ids,
                         check->alert_ids);

@@ -242,6 +242,8 @@ static void keep_omitted(Document *wanted, const Document *current, const char *
                 Check *check = wanted->checks->pdata[i];
 
                 drop_references(check->depends_on, gone_checks);
+                if (check->via && g_hash_table_contains(gone_checks, check->via))
+                        g_clear_pointer(&check->via, g_free);
                 drop_references(check->alert_ids, gone_alerts);
                 drop_references(check->suppress_alert_ids, gone_alerts);
         }

@@ -166,11 +166,11 @@ static int validate_covered_checks(const Document *document, Diagnostic **reterr
 }
 
 static int validate_dependencies(const GPtrArray *checks, Diagnostic **reterr) {
-        unsigned index;
+        WrongDependency wrong;
         char *text;
 
-        if (dependencies_validate(checks, list_length(checks), &index, &text) < 0)
-                return refuse(reterr, "checks", index, "depends_on", text);
+        if (dependencies_validate(checks, list_length(checks), &wrong, &text) < 0)
+                return refuse(reterr, "checks", wrong.index, wrong.field, text);
         return 0;
 }
 

@@ -112,17 +112,46 @@ static Diagnostic *validate_login(const Check *check) {
                         .proxy = check->proxy });
 }
 
+/* Its last two labels. Whether a cookie really reaches the target depends on its attribute Domain. */
+static const char *domain_of(const char *host) {
+        const char *last = strrchr(host, '.');
+        const char *before = last ? memrchr(host, '.', (size_t) (last - host)) : NULL;
+
+        return before && !g_hostname_is_ip_address(host) ? before + 1 : host;
+}
+
 static Diagnostic *validate_cookie_login(const Check *check) {
         g_autofree char *target_host = check_target_host(check), *login_host = NULL;
         const char *site = text_is_set(check->http_server_name) ? check->http_server_name : target_host;
 
         (void) text_split_url(check->login_url, NULL, &login_host, &(const char *){ NULL });
-        if (site && g_ascii_strcasecmp(site, login_host) != 0)
-                return REFUSE("login_url", "a cookie goes only to the host that has set it; use the host "
-                                           "of the target, or set {login_token=}");
+        if (target_host && g_ascii_strcasecmp(target_host, login_host) != 0 &&
+                        g_ascii_strcasecmp(domain_of(site), domain_of(login_host)) != 0)
+                return REFUSE("login_url", "a cookie stays in the domain that has set it; use the host of "
+                                           "the target or one in its domain, or set {login_token=}");
         if (!expects_content(check))
                 return REFUSE("body_match", "missing; a wrong password may get a cookie too, so expect a "
                                             "text that only a user who is logged in sees");
+        return NULL;
+}
+
+static Diagnostic *validate_token_header(const Check *check) {
+        const char *header = check->token_header ?: "";
+        const size_t n = strspn(header, TOKEN_CHARACTERS);
+        g_autofree char *name = g_ascii_strdown(header, (gssize) n);
+        g_autofree char *word = g_strstrip(g_strdup(header[n] == ':' ? header + n + 1 : header + n));
+
+        if (!*header)
+                return NULL;
+        if (!text_is_set(check->login_token) && !text_is_set(check->oauth_url))
+                return REFUSE("token_header",
+                                "there is no token to send; set {login_token=} or {oauth_url}");
+        if (n == 0 || (header[n] && header[n] != ':') || word[strspn(word, G_CSET_a_2_z G_CSET_A_2_Z "-")])
+                return REFUSE("token_header", "enter the name of a header, such as X-Token, or a name and "
+                                              "a word, such as \"Authorization: Token\"");
+        if (g_str_equal(name, "host") || g_str_has_prefix(name, "content-") ||
+                        g_str_equal(name, "transfer-encoding"))
+                return REFUSE("token_header", "that header cannot carry a token");
         return NULL;
 }
 
@@ -296,6 +325,12 @@ Diagnostic *resolvers_problem(char *const *resolvers) {
                                             "192.0.2.53:5353");
 }
 
+/* An http check needs its name servers for redirects, and stored grpc checks must stay valid. */
+static bool has_useless_resolvers(const Check *check) {
+        return (check->type == CHECK_TCP || check->type == CHECK_TLS) && proxy_is_set(check->proxy) &&
+               check->resolvers && *check->resolvers;
+}
+
 static Diagnostic *validate_connection(const Check *check) {
         if (text_is_set(check->server_name) && !text_is_host(check->server_name))
                 return REFUSE("server_name", "not a host name; for example mail.example.com");
@@ -306,6 +341,8 @@ static Diagnostic *validate_connection(const Check *check) {
         if (check->all_addresses && proxy_is_set(check->proxy))
                 return REFUSE("all_addresses",
                                 "the proxy chooses the address; remove {all_addresses} or {proxy}");
+        if (has_useless_resolvers(check))
+                return REFUSE("resolvers", "the proxy resolves the name; remove {resolvers} or {proxy}");
         if (check->all_addresses && check->invert)
                 return REFUSE("all_addresses",
                                 "with {invert}, one closed address would hide the open ones; remove one");
@@ -341,6 +378,7 @@ int probe_settings_validate(const Check *check, Diagnostic **reterr) {
         d = d ?: validate_headers(check);
         d = d ?: check_is_database(check) ? validate_database(check) : validate_login(check);
         d = d ?: validate_first_login(check);
+        d = d ?: validate_token_header(check);
         d = d ?: validate_response(check);
         d = d ?: validate_quote(check);
         d = d ?: validate_json(check);

@@ -11,6 +11,7 @@
 #include "config/host.h"
 #include "config/secrets.h"
 #include "config/validate-oauth.h"
+#include "config/validate-turn.h"
 #include "model/ca-advice.h"
 #include "model/credential.h"
 #include "model/fingerprint.h"
@@ -407,6 +408,10 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
         if (is_empty(alert->type_name))
                 return refuse_with_hint(reterr, "type", g_strdup("missing"),
                                 "; \"quctl alert types\" lists the types");
+        if (alert->customer && alert->is_default)
+                return REFUSE_ALERT(reterr, "customer",
+                                "a customer's alert must not apply to all checks; unset {default}, and "
+                                "select its checks with {tags}");
         r = validate_name(alert->name, reterr);
         if (r >= 0)
                 r = validate_texts(&alert_type, alert, reterr);
@@ -420,6 +425,8 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
                 r = validate_after(alert->after_usec, reterr);
         if (r >= 0)
                 r = validate_hours(alert, reterr);
+        if (r >= 0)
+                r = validate_turn(alert, reterr);
         if (r >= 0)
                 r = validate_ca(alert, reterr);
         if (r >= 0)

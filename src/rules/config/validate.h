@@ -48,9 +48,14 @@ int object_validate_usable(
                 const ObjectType *type, const void *object, const void *base, Diagnostic **reterr);
 int document_validate_usable(const Document *document, const Document *base, Diagnostic **reterr);
 
-/* Follows depends_on from the first n_first checks. -EINVAL: an unknown check, or a cycle. */
+typedef struct WrongDependency {
+        unsigned index; /* of the check */
+        const char *field;
+} WrongDependency;
+/* Follows depends_on and via from the first n_first checks. -EINVAL: an unknown check, a cycle, or a check
+ * that cannot be a path. */
 int dependencies_validate(
-                const GPtrArray *checks, unsigned n_first, unsigned *reterr_index, char **reterr_text);
+                const GPtrArray *checks, unsigned n_first, WrongDependency *reterr, char **reterr_text);
 #define LINE_BREAK_TEXT "contains a control character, a line break; the value must be a single line"
 #define NO_SUCH_CHECK_FORMAT "there is no check \"%s\"; add it first, or remove it from the list"
 

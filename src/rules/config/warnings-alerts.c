@@ -9,18 +9,39 @@
 #include "config/unstable-fit.h"
 #include "config/warnings-survey.h"
 
-Occurrence alert_hours_at(const Alert *alert, const Calendar *calendar, usec_t instant) {
+static Recurrence periods_of(const Alert *alert, const Calendar *calendar) {
         const Recurrence hours = recurrence_of_hours(calendar, alert->hours_for_usec);
+
+        return recurrence_in_turn(hours, turn_of(alert->turn));
+}
+
+Occurrence alert_hours_at(const Alert *alert, const Calendar *calendar, usec_t instant) {
+        const Recurrence hours = periods_of(alert, calendar);
 
         return recurrence_at(&hours, instant);
 }
 
+static void survey_end_of_hours(Survey *survey, const Alert *alert, const Calendar *calendar) {
+        const Recurrence hours = periods_of(alert, calendar);
+        const Occurrence last = recurrence_last(&hours, survey->now);
+        g_autofree char *end = occurrence_exists(last) ? calendar_format(calendar, last.end) : NULL;
+
+        if (end)
+                survey_report(survey, WARNING_ENDING_HOURS, "alert", alert->name,
+                                "the hours of alert %s never start again after %s, so it then reports no "
+                                "outage",
+                                alert->name, end);
+}
+
 /* Calendars are slow, so a change examines only the hours that it changes. */
 static void survey_hours(Survey *survey, const Alert *alert) {
+        g_autofree char *times = NULL;
         const Calendar *calendar;
 
-        if (!text_is_set(alert->hours) ||
-                        !survey_is_new(survey, WARNING_PAST_HOURS, alert->id, alert->hours))
+        if (!text_is_set(alert->hours))
+                return;
+        times = g_strjoin("\n", alert->hours, alert->turn, NULL);
+        if (!survey_is_new(survey, WARNING_PAST_HOURS, alert->id, times))
                 return;
         calendar = survey_calendar(survey, alert->hours);
         if (!calendar)
@@ -37,6 +58,8 @@ static void survey_hours(Survey *survey, const Alert *alert) {
                                 "the hours \"%s\" of alert %s mean a month and a day, so it is silent for "
                                 "the rest of the year",
                                 alert->hours, alert->name);
+        else
+                survey_end_of_hours(survey, alert, calendar);
 }
 
 static void survey_unstable(Survey *survey, const Alert *alert) {

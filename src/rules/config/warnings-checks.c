@@ -12,6 +12,7 @@
 #include "config/warnings-survey.h"
 #include "model/beat.h"
 #include "model/kinds.h"
+#include "model/path.h"
 #include "wire/json-path.h"
 
 #define BEAT_HORIZON_USEC (5 * 366 * USEC_PER_DAY) /* a job may run on leap days only */
@@ -77,7 +78,7 @@ static void survey_hosts(Survey *survey, const Check *check) {
         g_autofree char *nodes = check->nodes ? g_strjoinv(",", check->nodes) : NULL;
         ConfigWarning *warning;
 
-        if (!check_means_several_hosts(check, peers) ||
+        if (!check_means_several_hosts(check, peers) || checks_name_path(survey->document->checks, check) ||
                         !survey_is_new(survey, WARNING_SEVERAL_HOSTS, check->id, nodes))
                 return;
         warning = survey_report(survey, WARNING_SEVERAL_HOSTS, "check", check->name,
@@ -219,6 +220,10 @@ static void survey_dependency(Survey *survey, const Check *check, const Check *o
         if (other->disabled && survey_is_new(survey, WARNING_DISABLED_DEPENDENCY, check->id, other->id)) {
                 warning = survey_report(survey, WARNING_DISABLED_DEPENDENCY, "check", check->name,
                                 "check %s depends on check %s, which is disabled", check->name, other->name);
+                if (check_names_path(check, other)) {
+                        warning_set_field(warning, "via");
+                        warning_set_advice(warning, "enable that check, or remove --via");
+                }
                 warning_set_remedy(warning, remedy_of(REMEDY_ENABLE_CHECK, other->name));
         }
         if (!other->disabled && other->after_usec > check->after_usec &&
@@ -258,7 +263,8 @@ void survey_checks(Survey *survey) {
                 for (char **tag = check->tags; tag && *tag; tag++)
                         report_near_miss(survey, WARNING_NEAR_TAG, check,
                                         near_miss_of_tag(check, *tag, survey->selected));
-                for (char **p = check->depends_on; p && *p; p++)
-                        survey_dependency(survey, check, survey_find_check(survey, *p));
+                for (unsigned i = 0; check_dependency_at(check, i); i++)
+                        survey_dependency(survey, check,
+                                        survey_find_check(survey, check_dependency_at(check, i)));
         }
 }

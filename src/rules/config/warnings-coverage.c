@@ -13,6 +13,8 @@
 
 #define HOURS_HORIZON_USEC (8 * USEC_PER_DAY) /* for a time at which no alert sends */
 #define HOURS_PERIODS_MAX 64                  /* of that search */
+#define WEEK_USEC (7 * USEC_PER_DAY)
+#define CYCLE_WEEKS_MAX (TURN_WEEKS_MAX * TURN_WEEKS_MAX) /* enough for any two lengths of turns */
 
 /* ---- which alerts apply ---- */
 
@@ -78,11 +80,11 @@ static void add_tagged(GPtrArray *list, const Selectors *by_tag, char *const *ta
         }
 }
 
-/* Whether a time will soon come at which none of the alerts sends. All of them have hours. */
-static bool has_idle_time(Survey *survey, const GPtrArray *alerts) {
-        usec_t at = survey->now;
+/* Whether none of the alerts sends at some time soon after the instant. All of them have hours. */
+static bool has_idle_time_after(Survey *survey, const GPtrArray *alerts, usec_t instant) {
+        usec_t at = instant;
 
-        for (unsigned i = 0; i < HOURS_PERIODS_MAX && at < survey->now + HOURS_HORIZON_USEC; i++) {
+        for (unsigned i = 0; i < HOURS_PERIODS_MAX && at < instant + HOURS_HORIZON_USEC; i++) {
                 usec_t end = at;
 
                 FOREACH (const Alert, alert, alerts) {
@@ -102,6 +104,27 @@ static bool has_idle_time(Survey *survey, const GPtrArray *alerts) {
         return false;
 }
 
+static bool do_all_turns_repeat_after(const GPtrArray *alerts, unsigned n_weeks) {
+        FOREACH (const Alert, alert, alerts) {
+                const WeekTurn turn = turn_of(alert->turn);
+
+                if (turn.n_weeks > 0 && n_weeks % turn.n_weeks != 0)
+                        return false;
+        }
+        return true;
+}
+
+/* This searches each week until all turns repeat. With 1/2, 1/3 and 2/3, only the sixth week is idle. */
+static bool has_idle_time(Survey *survey, const GPtrArray *alerts) {
+        for (unsigned week = 0; week < CYCLE_WEEKS_MAX; week++) {
+                if (has_idle_time_after(survey, alerts, survey->now + week * WEEK_USEC))
+                        return true;
+                if (do_all_turns_repeat_after(alerts, week + 1))
+                        break;
+        }
+        return false;
+}
+
 /* candidates: the alerts that may apply besides the default ones. Many checks have the same alerts. */
 static bool is_left_alone(
                 Survey *survey, const Coverage *coverage, const Check *check, const GPtrArray *candidates) {
@@ -112,7 +135,7 @@ static bool is_left_alone(
                 if (alert_applies(alert, check))
                         g_ptr_array_add(alerts, alert);
         FOREACH (Alert, alert, candidates)
-                if (!alert->is_default && alert_applies(alert, check))
+                if (!alert->is_default && !alert->customer && alert_applies(alert, check))
                         g_ptr_array_add(alerts, alert);
         FOREACH (const Alert, alert, alerts)
                 g_string_append_printf(key, "%s\n", alert->id ?: "");
@@ -122,9 +145,10 @@ static bool is_left_alone(
         return g_hash_table_lookup(coverage->rosters, key->str);
 }
 
-/* ret_left_alone: the check has alerts, but at some times none of them sends */
-static size_t count_alerts(
-                Survey *survey, const Coverage *coverage, const Check *check, bool *ret_left_alone) {
+/* Counts the provider's alerts, and adds those of customers to *n_customers.
+ * ret_left_alone: the check has alerts, but at some times none of them sends */
+static size_t count_alerts(Survey *survey, const Coverage *coverage, const Check *check, size_t *n_customers,
+                bool *ret_left_alone) {
         g_autoptr(GPtrArray) named = g_ptr_array_new();
         size_t n = check->no_default_alerts ? 0 : coverage->defaults->len;
         size_t n_tireless = check->no_default_alerts ? 0 : coverage->n_tireless;
@@ -144,8 +168,9 @@ static size_t count_alerts(
                         n_tireless -= !text_is_set(alert->hours);
                 } else if (!alert_applies_by_default(alert, check) && alert_applies(alert, check)) {
                         (void) g_hash_table_add(coverage->used, alert);
-                        n++;
-                        n_tireless += !text_is_set(alert->hours);
+                        *n_customers += alert->customer;
+                        n += !alert->customer;
+                        n_tireless += !alert->customer && !text_is_set(alert->hours);
                 }
         /* warnings_count_pairs() has no calendars */
         *ret_left_alone = n > 0 && n_tireless == 0 && survey->calendars &&
@@ -184,7 +209,7 @@ static const Alert *find_disabled_alert(const Document *document, const Check *c
                 Alert enabled = *alert;
 
                 enabled.disabled = false;
-                if (alert->disabled && alert_applies(&enabled, check))
+                if (alert->disabled && !alert->customer && alert_applies(&enabled, check))
                         return alert;
         }
         return NULL;
@@ -224,7 +249,7 @@ void survey_coverage(Survey *survey) {
 
                 if (check->disabled)
                         continue;
-                n = count_alerts(survey, &coverage, check, &is_alone);
+                n = count_alerts(survey, &coverage, check, &n_pairs, &is_alone);
                 if (check->type == CHECK_NODE)
                         continue;
                 n_pairs += n;

@@ -34,6 +34,9 @@ static const KindInfo kinds[_WARNING_KIND_MAX] = {
                         .topic = "hours",
                         .advice = "add an alert without --hours, or one for the other times" },
         [WARNING_PAST_HOURS] = { .field = "hours", .is_failure = true, .advice = "correct --hours" },
+        [WARNING_ENDING_HOURS] = { .field = "hours",
+                        .advice = "if that is not intended, remove the year from --hours; to alternate "
+                                  "weeks, use --turn" },
         [WARNING_UNREADABLE_HOURS] = { .field = "hours", .advice = ZONE_ADVICE("--hours") },
         [WARNING_UNPLANNED_WINDOW] = { .field = "schedule", .advice = ZONE_ADVICE("--schedule") },
         [WARNING_UNREADABLE_SCHEDULE] = { .field = "schedule", .advice = ZONE_ADVICE("--schedule") },

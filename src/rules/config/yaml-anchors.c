@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "base/list.h"
+#include "config/yaml-keys.h"
 
 void anchors_done(Anchors *anchors) {
         g_clear_pointer(&anchors->by_name, g_hash_table_unref);
@@ -70,7 +71,10 @@ static const char *merge(Tree *mapping, const Tree *source, GHashTable *keys) {
                 return "the merge key (<<) needs a mapping or a list of mappings, such as *defaults";
         for (size_t i = 0; i < tree_n_pairs(source); i++)
                 if (g_hash_table_add(keys, (char *) tree_key(source, i)->text)) {
-                        g_ptr_array_add(mapping->items, share(tree_key(source, i)));
+                        Tree *key = share(tree_key(source, i));
+
+                        key->may_be_secret = yaml_key_may_be_secret(source, key);
+                        g_ptr_array_add(mapping->items, key);
                         g_ptr_array_add(mapping->items, share(tree_value(source, i)));
                 }
         return NULL;

@@ -30,6 +30,8 @@ static bool may_continue(const Tree *key, const Tree *previous_key, const Tree *
 }
 
 bool yaml_key_may_be_secret(const Tree *mapping, const Tree *key) {
+        if (key && key->may_be_secret)
+                return true;
         for (size_t i = 1; key && i < tree_n_pairs(mapping); i++)
                 if (tree_key(mapping, i) == key)
                         return may_continue(key, tree_key(mapping, i - 1), tree_value(mapping, i - 1));

@@ -18,6 +18,7 @@ typedef struct Tree {
         bool lacks_colon; /* the empty value of a key that stands alone, as in `{a: 1, b}` */
         char after_hash;  /* of a plain scalar before a comment without a space: '1' for `Order #1`; or 0 */
         bool has_unused_anchor;
+        bool may_be_secret; /* a merged key, by its place in the mapping that it came from: yaml-keys.h */
         unsigned n_shares; /* owners besides the first: an alias is the node of its anchor */
         GPtrArray *items;  /* of Tree; of a mapping: key, value, key, value … */
         char text[];       /* of a scalar */

@@ -113,7 +113,7 @@ static bool has_room(const Consensus *c, const char *reply_to) {
         return n < CHANGES_OF_PEER_MAX && g_queue_get_length((GQueue *) &c->queue) < CHANGES_QUEUED_MAX;
 }
 
-void batch_enqueue(Consensus *c, const Change *change, const char *reply_to) {
+void batch_enqueue(Consensus *c, const Change *change, const char *reply_to, usec_t deadline) {
         Queued *queued = find_queued(c, change->id);
         const ForwardAnswer *refusal = find_refusal(c, change->id);
 
@@ -126,6 +126,7 @@ void batch_enqueue(Consensus *c, const Change *change, const char *reply_to) {
         if (queued) { /* a retry: answer the latest sender */
                 g_free(queued->reply_to);
                 queued->reply_to = g_strdup(reply_to);
+                queued->deadline = MAX(queued->deadline, deadline);
                 return;
         }
         if (!has_room(c, reply_to)) {
@@ -135,6 +136,7 @@ void batch_enqueue(Consensus *c, const Change *change, const char *reply_to) {
         queued = g_new0(Queued, 1);
         queued->change = change_copy(change);
         queued->reply_to = g_strdup(reply_to);
+        queued->deadline = deadline;
         g_queue_push_tail(&c->queue, queued);
 }
 
@@ -312,6 +314,9 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
         _cleanup_(delta_freep) Delta *delta = NULL;
         _cleanup_(value_unrefp) Value *next = NULL;
 
+        /* Its user may have been told to repeat it, and may since have made a change that it would undo. */
+        if (c->now >= queued->deadline)
+                return PLANNED_AGAIN;
         if (needs_steps(queued, *value))
                 return PLANNED_LATER;
         planning_finish(planning_of(c, queued, *value), &delta, &answer);

@@ -145,9 +145,23 @@ static ChangeAnswer *settled(const Consensus *c, const Request *request) {
         return give_up(c, request);
 }
 
+/* Translates a deadline into the clock of the receiver, by its last heartbeat. The result is never later
+ * than the deadline, although that heartbeat took a while, and the other clock may be 10 % slower. For
+ * example, a heartbeat says 500 s, and the deadline is 10 s after its arrival. That gives 509 s. If the
+ * result is too early, the receiver asks for another copy. */
+static void set_deadline(const Consensus *c, Forward *message, const char *to, usec_t deadline) {
+        const LivePeer *peer = liveness_find(&c->liveness, to);
+        const Heartbeat *said = peer ? peer->said : nullptr;
+        const usec_t span = said ? usec_sub(deadline, peer->said_at) : 0;
+
+        message->incarnation = said ? said->incarnation : 0;
+        message->deadline = CLAMP(usec_add(said ? said->sent : 0, span - span / 10), 1, (usec_t) INT64_MAX);
+}
+
 static void forward(Consensus *c, Request *request, const char *to) {
         Forward message = { .change = request->change, .term = c->view_term };
 
+        set_deadline(c, &message, to, request->deadline);
         g_free(request->sent_to);
         request->sent_to = g_strdup(to);
         request->sent_term = c->view_term;
@@ -176,7 +190,7 @@ static void pursue(Consensus *c, Request *request) {
                 g_free(request->sent_to);
                 request->sent_to = g_strdup(c->node_id);
                 request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
-                batch_enqueue(c, request->change, NULL);
+                batch_enqueue(c, request->change, /* reply_to= */ nullptr, request->deadline);
                 return;
         }
 
@@ -255,10 +269,18 @@ static void refuse(Consensus *c, const char *to, const char *id, const char *tex
                         /* immediate= */ true);
 }
 
+/* By this node's clock. A deadline for an earlier process of this node counts as passed. */
+static usec_t deadline_of(const Consensus *c, const Forward *forward) {
+        if (forward->deadline == 0) /* LEVEL_MIN */
+                return USEC_INFINITY;
+        return forward->incarnation == c->incarnation ? forward->deadline : 0;
+}
+
 static void relay(Consensus *c, const char *from, const Forward *forward) {
         Forward message = { .change = forward->change, .term = forward->term, .relayed = true };
         Relay *relay = g_new(Relay, 1);
 
+        set_deadline(c, &message, c->leader, deadline_of(c, forward));
         *relay = (Relay){ g_strdup(forward->change->id), g_strdup(from) };
         g_queue_push_tail(&c->relays, relay);
         if (g_queue_get_length(&c->relays) > RELAYS_MAX)
@@ -303,12 +325,12 @@ void forwarding_received(Consensus *c, const char *from, const Forward *forward)
                 return;
         set_origin(c, from, forward);
 
-        if (forward->term != c->memory.term)
+        if (forward->term != c->memory.term || c->now >= deadline_of(c, forward))
                 refuse(c, from, change->id, NULL);
         else if (c->role == ROLE_LEADER && (text = objection(c, from, forward)))
                 refuse(c, from, change->id, text);
         else if (c->role == ROLE_LEADER)
-                batch_enqueue(c, change, from);
+                batch_enqueue(c, change, from, deadline_of(c, forward));
         else if (!forward->relayed && *c->leader)
                 relay(c, from, forward);
         else

@@ -47,7 +47,7 @@ static void propose(Consensus *c, ChangeKind kind, const Peer *peer, const char 
                 .asked_at = value_meta(c->memory.accepted.value)->updated_at,
         };
 
-        batch_enqueue(c, &change, NULL);
+        batch_enqueue(c, &change, /* reply_to= */ nullptr, USEC_INFINITY);
 }
 
 /* The node that began the join undoes it after timing.join, unless that node has crashed. */

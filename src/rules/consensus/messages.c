@@ -78,6 +78,8 @@ static const Field forward_fields[] = {
         FIELD(Forward, change, FIELD_OBJECT, .object = &change_type, .flags = FIELD_REQUIRED),
         FIELD(Forward, term, FIELD_UINT, .flags = FIELD_REQUIRED | FIELD_TERM),
         FIELD(Forward, relayed, FIELD_BOOL),
+        FIELD(Forward, deadline, FIELD_USEC, .since = LEVEL_2_1),
+        FIELD(Forward, incarnation, FIELD_UINT, .since = LEVEL_2_1),
 };
 const ObjectType forward_type = OBJECT_TYPE(Forward, "change", forward_fields);
 
@@ -108,6 +110,7 @@ static const Field heartbeat_fields[] = {
         FIELD(Heartbeat, history, FIELD_OBJECT, .object = &history_standing_type),
         FIELD(Heartbeat, received, FIELD_UINT),
         FIELD(Heartbeat, lapsed, FIELD_BOOL),
+        FIELD(Heartbeat, sent, FIELD_USEC, .since = LEVEL_2_1),
 };
 const ObjectType heartbeat_type = OBJECT_TYPE(Heartbeat, "heartbeat", heartbeat_fields);
 

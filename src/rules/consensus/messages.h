@@ -97,6 +97,10 @@ typedef struct Forward {
         Change *change;
         uint64_t term; /* only this term's leader may apply the change, even if a copy arrives late */
         bool relayed;  /* already forwarded once; must not be forwarded again */
+        /* From then on, the sender may have given the change up. It is the CLOCK_BOOTTIME of the receiver's
+         * process with this incarnation. 0: the change comes from a node of LEVEL_MIN. */
+        usec_t deadline;
+        uint64_t incarnation;
 } Forward;
 DECLARE_OBJECT(Forward, forward);
 
@@ -117,6 +121,7 @@ DECLARE_OBJECT(Uncounted, uncounted);
 
 typedef struct Heartbeat {
         uint64_t incarnation; /* of the process */
+        usec_t sent;          /* its CLOCK_BOOTTIME, for Forward.deadline */
         uint64_t term;
         char *leader; /* the sender, or a leader in direct contact with it; "": none */
         uint64_t committed_term;

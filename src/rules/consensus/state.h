@@ -110,6 +110,7 @@ typedef struct Guard Guard; /* guard.h */
 typedef struct Queued {
         Change *change;
         char *reply_to;       /* node ID; NULL: this node */
+        usec_t deadline;      /* it is not planned from then on */
         ChangeAnswer *answer; /* once planned */
         Planning *planning;   /* in progress, or NULL */
         Value *base;          /* of the planning */
@@ -346,7 +347,7 @@ void replication_contact(Consensus *c, Stamp committed, usec_t heard_at);
 
 /* batch.c */
 void queued_free(void *data);
-void batch_enqueue(Consensus *c, const Change *change, const char *reply_to);
+void batch_enqueue(Consensus *c, const Change *change, const char *reply_to, usec_t deadline);
 /* Removes a local change from the queue, unless it is already proposed. */
 void batch_withdraw(Consensus *c, const char *id);
 void batch_step(Consensus *c);

@@ -157,6 +157,7 @@ static void send_heartbeat(Consensus *c, const Peer *peer) {
         HistoryStanding standing;
         Heartbeat heartbeat = {
                 .incarnation = c->incarnation,
+                .sent = c->now,
                 .term = c->disk.term,
                 .leader = storage_has_term(c) ? c->leader : (char *) "", /* of that term */
                 .committed_term = c->shown.at.term,

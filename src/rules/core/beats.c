@@ -10,6 +10,7 @@
 #include "alerts/missed-beats.h"
 #include "base/text.h"
 #include "cluster/changed-checks.h"
+#include "cluster/paths.h"
 #include "core/state.h"
 #include "model/level.h"
 #include "model/reason.h"
@@ -286,6 +287,8 @@ static void follow_beat(Core *core, Instant now, BeatWatch *watch, bool witnesse
         }
         if (beat_equal(watch->last, beat))
                 return;
+        if (watch->last && beat_is_unheard(watch->last) && !beat_is_unheard(beat))
+                schedule_hasten(core->schedule, watch->check->id, now.boottime);
         (void) beat_free(watch->last);
         watch->last = beat_copy(beat);
 }
@@ -400,11 +403,12 @@ static void vote_overdue(const Core *core, const BeatWatch *watch, Instant now, 
 }
 
 /* The beat is missing, but the job may have sent it. */
-static void vote_unknown(const Beat *beat, Observation *observation) {
+static void vote_unknown(const Beat *beat, const Check *path, Observation *observation) {
         g_autofree char *from = moment_text(beat->absent_from, /* zones= */ NULL);
         g_autofree char *until = moment_text(beat->absent_until, /* zones= */ NULL);
-        g_autofree char *why =
-                        g_strdup_printf(": quptime could not receive reports from %s to %s", from, until);
+        g_autofree char *cause = path ? g_strconcat("no report could pass ", path->name, NULL)
+                                      : g_strdup("quptime could not receive reports");
+        g_autofree char *why = g_strdup_printf(": %s from %s to %s", cause, from, until);
         const char *text = beat_is_from_server(beat) ? "waiting for the server's next report" : NULL;
 
         vote(observation, OBSERVATION_ABSTAINED,
@@ -413,6 +417,26 @@ static void vote_unknown(const Beat *beat, Observation *observation) {
 
 static const char *sender_noun(const Beat *beat) {
         return beat_source(beat) ?: BEAT_SOURCE_JOB;
+}
+
+static void vote_without_line(const Check *path, Observation *observation) {
+        vote(observation, OBSERVATION_ABSTAINED,
+                        &(Reason){ .kind = REASON_PATH_FAILS, .subject = path->name });
+}
+
+/* The check's path, if that is down, or has recovered after this instant. Otherwise NULL. */
+static const Check *path_dead_since(const Value *value, const Check *check, usec_t instant) {
+        const Check *path = check_path(value, check);
+        const CheckStatus *status = path ? value_object(value, RECORD_STATUS, path->id) : NULL;
+
+        return status && (status->state == CHECK_DOWN || status->down_end >= instant) ? path : NULL;
+}
+
+/* A beat that comes while the path is down shows that the sender has another way. */
+static bool is_cut_off(const Value *value, const Check *path, const Beat *beat) {
+        const CheckStatus *status = path ? value_object(value, RECORD_STATUS, path->id) : NULL;
+
+        return status && beat->at <= status->since;
 }
 
 static void vote_unheard(const Core *core, const Beat *beat, Observation *observation) {
@@ -457,7 +481,12 @@ static void judge_missing(const Core *core, const BeatWatch *watch, Instant now,
         const usec_t chance = missed_beat_next_chance(check, watch->calendar, beat, now.realtime);
         const usec_t last_chance = MAX(expected, chance);
         const bool end_may_be_lost = chance > 0 && beat->started_at < beat->absent_until;
+        /* After the line has returned, the master needs a moment to end the absence. */
+        const Check *dead_path = path_dead_since(
+                        core->value, check, beat_is_unheard(beat) ? beat->unheard_from : USEC_INFINITY);
 
+        if (dead_path)
+                return vote_without_line(dead_path, observation);
         if (beat_is_unheard(beat))
                 return vote_unheard(core, beat, observation);
         if (offline_since > 0 &&
@@ -468,7 +497,8 @@ static void judge_missing(const Core *core, const BeatWatch *watch, Instant now,
                                 (Reason){ .kind = REASON_JOB_TOO_LONG, .limit = check->max_runtime },
                                 observation);
         if (chance > 0 && !is_overdue(watch, last_chance, now))
-                return vote_unknown(beat, observation);
+                return vote_unknown(
+                                beat, path_dead_since(core->value, check, beat->absent_from), observation);
         vote_overdue(core, watch, now, last_chance, observation);
 }
 
@@ -485,6 +515,7 @@ static void judge(const Core *core, const BeatWatch *watch, Instant now, usec_t 
         const bool shows_replaced = watch->owes_failure &&
                                     usec_distance(now.realtime, beat->replaced_at) < REPLACED_USEC;
         _cleanup_(reason_freep) Reason *outage = missed_beat_outage(core->value, beat);
+        const Check *dead_path = check_dead_path(core->value, watch->check->object);
 
         if (beat_is_failed_run(beat) || shows_replaced)
                 return vote_failed(beat, observation);
@@ -496,6 +527,8 @@ static void judge(const Core *core, const BeatWatch *watch, Instant now, usec_t 
         }
         if (beat_has_findings(beat))
                 return vote_failed(beat, observation);
+        if (is_cut_off(core->value, dead_path, beat))
+                return vote_without_line(dead_path, observation);
         if (expected == USEC_INFINITY && watch->calendar)
                 return abstain(observation, FAULT_SETTINGS, "the schedule matches no further time");
         if (expected == USEC_INFINITY)

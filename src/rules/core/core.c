@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "alerts/incidents.h"
+#include "base/hash.h"
 #include "base/text.h"
 #include "base/uuid.h"
 #include "cluster/voters.h"
@@ -13,6 +14,7 @@
 #include "consensus/refusal.h"
 #include "core/quorum-turns.h"
 #include "core/state.h"
+#include "verdict/messages.h"
 #include "wire/codec.h"
 
 /* ---- lifecycle ---- */
@@ -55,6 +57,11 @@ Core *core_new(const CoreSetup *setup, Instant now) {
         core->edits = edits_new(uuid_seed(&core->seed));
         core->beats = beats_new();
         core->uplink = uplink_new();
+        core->path_tests = path_tests_new();
+        refresh_init(&core->refresh);
+        wait_probes_init(&core->wait_probes);
+        core->waits = g_ptr_array_new_with_free_func(waiting_free);
+        core->last_ask = hash_mix(core->seed) >> 16;
         core->holders = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_names);
         core->connected = new_set();
         core->starved = new_set();
@@ -101,6 +108,10 @@ Core *core_free(Core *core) {
         (void) edits_free(core->edits);
         (void) beats_free(core->beats);
         (void) uplink_free(core->uplink);
+        (void) path_tests_free(core->path_tests);
+        refresh_done(&core->refresh);
+        wait_probes_done(&core->wait_probes);
+        g_ptr_array_unref(core->waits);
         g_hash_table_unref(core->holders);
         g_hash_table_unref(core->receivers);
         g_hash_table_unref(core->connected);
@@ -419,6 +430,11 @@ static bool decide_own(Core *core, Instant now) {
                history_decide(core, now);
 }
 
+/* These come first, because a caller waits, and they cost little. */
+static bool decide_for_callers(Core *core, Instant now) {
+        return wait_probes_decide(core, now) || waits_decide(core, now) || refresh_decide(core, now);
+}
+
 static void note_idle(Core *core) {
         size_t n_peers;
 
@@ -447,8 +463,9 @@ CoreEffect *core_next(Core *core, Instant now) {
                 else if (!core->deciding)
                         break;
                 else
-                        core->deciding = note_clock(core) || level_decide(core, now) ||
-                                         probers_decide(core, now) || gaps_decide(core, now) ||
+                        core->deciding = note_clock(core) || decide_for_callers(core, now) ||
+                                         level_decide(core, now) || probers_decide(core, now) ||
+                                         gaps_decide(core, now) || path_tests_decide(core, now) ||
                                          beats_look(core, now) || decide_verdicts(core, now) ||
                                          decide_notifications(core, now) || decide_deliveries(core, now) ||
                                          decide_edits(core, now) || beats_submit(core, now) ||
@@ -539,6 +556,10 @@ int core_receive(Core *core, Instant now, const char *from, const char *method, 
                 return history_receive_entries(core, now, from, params, size, reterr_text);
         if (!counts(core, now, from))
                 return 0;
+        if (strcmp(method, METHOD_WAIT_ASK) == 0)
+                return wait_probes_receive(core, now, from, params, size, reterr_text);
+        if (strcmp(method, METHOD_WAIT_VOTES) == 0)
+                return waits_receive(core, now, from, params, size, reterr_text);
         instant = core_coordinator_now(core, now);
         return coordinator_receive(core->coordinator, from, method, params, size, &instant, reterr_text);
 }
@@ -555,6 +576,7 @@ void core_connected(Core *core, Instant now, const char *node_id, uint64_t level
         coordinator_connected(core->coordinator, node_id, &instant);
         holders_announce(core, node_id);
         receivers_announce(core, node_id);
+        waits_connected(core, node_id);
         copier_connected(core->history.copier, node_id);
 }
 
@@ -638,11 +660,12 @@ usec_t core_deadline(const Core *core) {
         deadline = MIN(deadline, coordinator_next_deadline(core->coordinator));
         deadline = MIN(deadline, notifier_deadline(core->notifier));
         deadline = MIN(deadline, deliveries_deadline(core));
-        deadline = MIN(deadline, beats_deadline(core));
+        deadline = MIN(deadline, MIN(beats_deadline(core), path_tests_deadline(core)));
         deadline = MIN(deadline, quorum_deadline(core->quorum));
         deadline = MIN(deadline, shutdown_deadline(core));
         deadline = MIN(deadline, heartbeat_url_deadline(core));
         deadline = MIN(deadline, history_deadline(core));
+        deadline = MIN(deadline, MIN(refresh_deadline(core), waits_deadline(core)));
         return MIN(deadline, edits_deadline(core->edits));
 }
 

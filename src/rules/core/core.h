@@ -26,6 +26,7 @@
 #include "consensus/durable.h"
 #include "core/edit.h"
 #include "core/effect.h"
+#include "model/wait.h"
 #include "verdict/verdict.h"
 
 typedef struct Core Core;
@@ -80,6 +81,8 @@ void core_barred(Core *core, Instant now, const char *by, const char *cluster_id
 void core_written(Core *core, Instant now, uint64_t number, int error);
 /* Takes the observation. Fills in check_id, revision and round. */
 void core_probed(Core *core, Instant now, uint64_t number, Observation *observation);
+/* Whether core_probed() would hold this result back for a test of the check's path. CORE_PROBED follows. */
+bool core_holds_result(const Core *core, uint64_t number, const Observation *observation);
 /* The probe did not begin, because another probe of the check takes its place. */
 void core_probe_dropped(Core *core, uint64_t number);
 void core_uplink_tested(Core *core, Instant now, bool is_dead); /* for CORE_TEST_UPLINK */
@@ -103,6 +106,15 @@ uint64_t core_edit(Core *core, Instant now, const EditRequest *request);
 /* edit_job_run() has finished. Takes the job. */
 size_t core_edit_bytes(const Core *core); /* of all texts in progress, each with at least 256 KiB */
 void core_judged(Core *core, Instant now, EditJob *job);
+
+/* Asks for a proof that core_value() has all changes that were confirmed until now, on any node. Returns a
+ * number, and CORE_REFRESHED follows exactly once. The patience counts from now, or from the loss of the
+ * master. */
+uint64_t core_refresh(Core *core, Instant now, usec_t patience);
+/* Begins a wait: verdict/check-wait.h. The request is copied, and must have a timeout. token_id: of the
+ * caller, or NULL. Returns a number, and CORE_WAITED follows exactly once, unless the wait is cancelled. */
+uint64_t core_wait(Core *core, Instant now, const WaitRequest *request, const char *token_id);
+void core_cancel_wait(Core *core, uint64_t number);
 
 /* The host is about to shut down: hands over the lead and asks for maintenance. CORE_PREPARED follows within
  * 3 s. With `active` false, the shutdown was cancelled. */

@@ -7,6 +7,7 @@
 #include "alerts/change-warnings.h"
 #include "base/list.h"
 #include "base/uuid.h"
+#include "cluster/leftovers.h"
 #include "cluster/side-effects.h"
 #include "core/edits.h"
 #include "model/setting.h"
@@ -211,6 +212,7 @@ static void warn_of_side_effects(Callbacks *callbacks, const Step *step) {
         if (removal.target)
                 after = try_change(after, &removal, callbacks);
         side_effects_warn(job->value, after, job->warnings);
+        leftovers_note(job->value, after, step->list);
 }
 
 static Step judge(EditJob *job, kept_text_t kept_text, void *userdata) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "core/effect.h"
 #include "model/reason.h"
+#include "model/wait.h"
 
 CoreEffect *core_effect_free(CoreEffect *effect) {
         if (!effect)
@@ -39,7 +40,10 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 break;
         case CORE_PROBE:
         case CORE_ROUND:
+        case CORE_OUTDATE:
+        case CORE_PROBED:
                 (void) record_unref(effect->probe.check);
+                (void) observation_free(effect->probe.observation);
                 g_strfreev(effect->probe.fence);
                 break;
         case CORE_DELIVER:
@@ -67,6 +71,12 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 g_free(effect->test.fact);
                 (void) reason_free(effect->test.reason);
                 (void) change_free(effect->test.change);
+                break;
+        case CORE_WAITED:
+                g_free(effect->waited.text);
+                FOREACH (NotUp, row, effect->waited.not_up)
+                        (void) not_up_free(row);
+                g_clear_pointer(&effect->waited.not_up, g_ptr_array_unref);
                 break;
         case CORE_DECIDED:
                 (void) change_free(effect->change);
@@ -96,6 +106,7 @@ CoreEffect *core_effect_free(CoreEffect *effect) {
                 break;
         case CORE_HISTORY_READ:
         case CORE_CANCEL:
+        case CORE_REFRESHED:
         case CORE_TEST_UPLINK:
         case CORE_MASTER:
         case CORE_PREPARED:

@@ -6,6 +6,7 @@
 #include "consensus/effect.h"
 #include "core/edit.h"
 #include "history/file.h"
+#include "model/observation.h"
 #include "wording/message.h"
 
 /* Each comment begins with the member of the union that is valid, and says if the effect has a number. */
@@ -25,14 +26,18 @@ typedef enum CoreEffectKind {
         CORE_HISTORY_READ,  /* history_read: likewise */
         CORE_DIAL,          /* dial: see DialEffect, then core_dialled() */
         CORE_TEST_UPLINK,   /* see core/uplink.h, then core_uplink_tested() */
+        CORE_OUTDATE,       /* probe: its check's next probe must not use an earlier login, or the like */
 
         /* to report */
         CORE_ANSWER,    /* answer: the result of core_submit() */
         CORE_EDITING,   /* differences, number: this edit is being proposed */
         CORE_EDITED,    /* result, number: the result of core_edit() */
         CORE_TESTED,    /* test, number: the result of core_test() */
+        CORE_REFRESHED, /* is_current, number: the result of core_refresh() */
+        CORE_WAITED,    /* waited, number: the result of core_wait() */
         CORE_COMMITTED, /* commit: journal, D-Bus and cluster.yaml report the difference */
         CORE_ROUND,   /* probe: this node has opened that round as master. Its own probe may follow later. */
+        CORE_PROBED,  /* probe, with the observation: what has become of a result that was held back */
         CORE_DECIDED, /* change: the transitions that this node proposes as master */
         CORE_ATTEMPTED, /* attempt: one that this node started as master has ended */
         /* bad_template: a template failed, so the default text is sent. Reported once per notification. */
@@ -58,6 +63,8 @@ typedef struct ProbeEffect {
         usec_t due;         /* CLOCK_BOOTTIME */
         bool is_lone_voter; /* no other node votes on the check */
         char **fence;       /* of secret_fence_of() */
+        bool is_path_test;  /* it must leave no trace: see verdict/line.h */
+        Observation *observation;
 } ProbeEffect;
 
 typedef struct DeliverEffect {
@@ -73,6 +80,16 @@ typedef struct TestEffect {
         struct Reason *reason; /* of the last failure, or NULL */
         Change *change; /* to submit before the caller is answered: delivery/failed-tests.h; may be NULL */
 } TestEffect;
+
+typedef struct WaitedEffect {
+        /* CHANGE_DONE: the checks were judged. CHANGE_NO_QUORUM: the nodes could not do that. Otherwise the
+         * wait is refused. */
+        ChangeOutcome outcome;
+        char *text;        /* unless it is done */
+        const char *field; /* of the request, if the text is about one; static */
+        uint64_t total;
+        GPtrArray *not_up; /* of NotUp, if it is done; empty: all checks are up */
+} WaitedEffect;
 
 typedef struct AttemptEffect {
         Record *notice; /* RECORD_NOTICE */
@@ -123,6 +140,8 @@ typedef struct CoreEffect {
                 char *differences; /* one in each line */
                 EditResult *result;
                 TestEffect test;
+                bool is_current;
+                WaitedEffect waited;
                 CommitEffect commit;
                 Change *change;
                 AttemptEffect attempt;

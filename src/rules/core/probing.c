@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "cluster/changed-checks.h"
+#include "cluster/paths.h"
 #include "cluster/secret-tries.h"
 #include "cluster/voters.h"
 #include "core/state.h"
@@ -16,6 +17,7 @@ void running_probe_free(void *p) {
         RunningProbe *running = p;
 
         (void) record_unref(running->check);
+        g_clear_pointer(&running->askers, g_ptr_array_unref);
         g_free(running);
 }
 
@@ -29,6 +31,7 @@ void probing_start(Core *core, Record *check, uint64_t round, usec_t due) {
 
         running->number = effect->number = ++core->last_number;
         running->check = record_ref(check);
+        wait_probes_begin(core, running);
         running->round = effect->probe.round = round;
         effect->probe.check = record_ref(check);
         running->due = effect->probe.due = due;
@@ -73,7 +76,7 @@ void probing_request_round(Core *core, const char *check_id, uint64_t round, use
 
         (void) value_slice(core->value, RECORD_CHECK, &n_checks);
         /* A check has one scheduled probe and up to two for rounds. Only a lying master requests more. */
-        if (core->removed || core->probes->len >= 4 * n_checks)
+        if (core->removed || core->probes->len - core->wait_probes.n_running >= 4 * n_checks)
                 return;
         report_round(core, check, round);
         probing_request(core, check, round, now_usec, now_usec);
@@ -90,6 +93,7 @@ static void cancel_outdated(Core *core) {
                                                                             running->check->object)))
                         continue;
                 core_emit(core, CORE_CANCEL)->number = running->number;
+                wait_probes_end(core, running, /* observation= */ nullptr);
                 g_ptr_array_remove_index(core->probes, i - 1);
         }
 }
@@ -98,6 +102,8 @@ void probing_follow_checks(Core *core) {
         _cleanup_(value_unrefp) Value *value = core->removed ? value_new_empty() : value_ref(core->value);
 
         cancel_outdated(core);
+        wait_probes_follow_checks(core);
+        path_tests_follow_checks(core);
         throttle_configure(core->throttle, value);
         verdict_set_probe_wait(
                         coordinator_verdict(core->coordinator), throttle_longest_wait(core->throttle));
@@ -129,9 +135,12 @@ static const RunningProbe *find_running(const GPtrArray *probes, uint64_t number
 
 void core_probe_dropped(Core *core, uint64_t number) {
         unsigned place;
+        const RunningProbe *running = find_running(core->probes, number, &place);
 
-        if (find_running(core->probes, number, &place))
-                g_ptr_array_remove_index(core->probes, place);
+        if (!running)
+                return;
+        wait_probes_end(core, running, /* observation= */ nullptr);
+        g_ptr_array_remove_index(core->probes, place);
 }
 
 static void repeat(Core *core, const RunningProbe *running, usec_t now_usec) {
@@ -163,6 +172,18 @@ static void try_after_recovery(Core *core, const Value *before, const char *chec
                 schedule_hasten(core->schedule, check_id, now_usec);
 }
 
+/* An hourly check must not count as up for an hour after its line has died. */
+static void probe_behind_path(Core *core, const Value *before, const char *path_id, usec_t now_usec) {
+        const Check *path = value_object(core->value, RECORD_CHECK, path_id);
+        g_autoptr(GPtrArray) behind = NULL;
+
+        if (!path || value_is_down(before, path_id) == value_is_down(core->value, path_id))
+                return;
+        behind = checks_behind(core->value, path);
+        FOREACH (const Check, check, behind)
+                schedule_hasten(core->schedule, check->id, now_usec);
+}
+
 /* The nodes after it wait for its result. */
 static void take_turns(Core *core, const Value *before, usec_t now_usec) {
         g_autoptr(GPtrArray) ids =
@@ -186,6 +207,7 @@ void probing_follow_states(Core *core, const Value *before, Instant now) {
         FOREACH (const char, id, ids) {
                 follow_pace(core, id, &instant);
                 try_after_recovery(core, before, id, now.boottime);
+                probe_behind_path(core, before, id, now.boottime);
         }
         take_turns(core, before, now.boottime);
 }
@@ -235,25 +257,12 @@ static void end_try(Core *core, const Check *check, Observation *observation_con
         coordinator_seen(core->coordinator, TAKE_PTR(observation), now);
 }
 
-void core_probed(Core *core, Instant now, uint64_t number, Observation *observation) {
-        const RunningProbe *running;
-        CoordinatorNow instant;
-        unsigned place;
+/* running: at this place */
+static void end_probe(Core *core, Instant now, const RunningProbe *running, unsigned place,
+                Observation *observation) {
+        const CoordinatorNow instant = core_coordinator_now(core, now);
 
-        assert(core);
-
-        core_happened(core, now);
-        instant = core_coordinator_now(core, now);
-        running = find_running(core->probes, number, &place);
-        if (!running) {
-                heartbeat_url_probed(core, now, number, observation);
-                (void) observation_free(observation);
-                return;
-        }
-        g_free(observation->check_id);
-        observation->check_id = g_strdup(running->check->id);
-        observation->revision = ((const Check *) running->check->object)->revision;
-        observation->round = running->round;
+        wait_probes_end(core, running, observation);
         if (only_tries(core, running->check)) {
                 end_try(core, running->check->object, observation, &instant);
                 g_ptr_array_remove_index(core->probes, place);
@@ -269,6 +278,52 @@ void core_probed(Core *core, Instant now, uint64_t number, Observation *observat
         coordinator_seen(core->coordinator, observation, &instant);
         follow_pace(core, running->check->id, &instant);
         g_ptr_array_remove_index(core->probes, place);
+}
+
+bool core_holds_result(const Core *core, uint64_t number, const Observation *observation) {
+        unsigned place;
+        const RunningProbe *running = find_running(core->probes, number, &place);
+
+        return running && path_tests_are_needed(core, running->check->object, observation) &&
+               !only_tries(core, running->check);
+}
+
+void probing_release(Core *core, Instant now, uint64_t number, Observation *observation_consumed) {
+        _cleanup_(observation_freep) Observation *observation = observation_consumed;
+        unsigned place;
+        const RunningProbe *running = find_running(core->probes, number, &place);
+
+        if (!running)
+                return;
+        if (!probing_is_in_core(running->check))
+                core_emit(core, CORE_PROBED)->probe = (ProbeEffect){ .check = record_ref(running->check),
+                        .observation = observation_copy(observation) };
+        end_probe(core, now, running, place, TAKE_PTR(observation));
+}
+
+void core_probed(Core *core, Instant now, uint64_t number, Observation *observation) {
+        const RunningProbe *running;
+        unsigned place;
+
+        assert(core);
+
+        core_happened(core, now);
+        running = find_running(core->probes, number, &place);
+        if (!running) {
+                if (!path_tests_probed(core, now, number, observation))
+                        heartbeat_url_probed(core, now, number, observation);
+                (void) observation_free(observation);
+                return;
+        }
+        g_free(observation->check_id);
+        observation->check_id = g_strdup(running->check->id);
+        observation->revision = ((const Check *) running->check->object)->revision;
+        observation->round = running->round;
+        if (core_holds_result(core, number, observation))
+                return path_tests_hold(core, running, observation);
+        path_tests_note_result(core, now, running->check->object, observation);
+        running = find_running(core->probes, number, &place); /* other probes may have ended */
+        end_probe(core, now, running, place, observation);
 }
 
 /* A short stall of a disk is no outage. But a node that is down stays down, also for a voter that has just
@@ -333,11 +388,10 @@ void probing_run_in_core(Core *core, Instant now, const CoreEffect *effect) {
         const Check *check = effect->probe.check->object;
         Observation *observation;
 
-        if (check->type == CHECK_BEAT)
+        if (check->type == CHECK_BEAT) {
                 test_uplink(core, now, check->id);
-        if (check->type == CHECK_BEAT)
                 observation = beats_observe(core, now, check->id);
-        else
+        } else
                 observation = observe_node(core, now, check->id);
         if (observation)
                 core_probed(core, now, effect->number, observation);

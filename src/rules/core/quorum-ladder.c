@@ -92,7 +92,8 @@ static void review_certainty(QuorumLadder *ladder, const Core *core, Instant now
 /* ---- which alerts the loss concerns ---- */
 
 static bool can_send(const Core *core, const Alert *alert) {
-        return !alert->disabled && peer_is_among(value_peer(core->value, core->node_id), alert->senders);
+        return !alert->disabled && !alert->customer &&
+               peer_is_among(value_peer(core->value, core->node_id), alert->senders);
 }
 
 static bool has_default_alert(const Holds *holds) {

@@ -212,6 +212,8 @@ static bool gets_report(const Quorum *quorum, const Alert *alert, Report kind) {
 
         if (kind == REPORT_BACK)
                 return is_notified;
+        if (alert->customer) /* it may have become one since its NO QUORUM */
+                return false;
         if (!is_notified && !quorum_ladder_is_due(quorum->ladder, alert->id))
                 return false;
         if (kind == REPORT_LOST)

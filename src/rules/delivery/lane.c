@@ -44,9 +44,11 @@ Lane *lane_free(Lane *lane) {
 
 /* ---- the order of attempts ---- */
 
-/* Warnings come last. Otherwise fewest attempts first, so that retries to dead servers do not use all slots.
- * Then oldest first. */
+/* Customers come last, and before them the warnings. Otherwise fewest attempts first, so that retries to
+ * dead servers do not use all slots. Then oldest first. */
 bool item_goes_before(const Item *a, const Item *b) {
+        if (a->lane->is_of_customer != b->lane->is_of_customer)
+                return b->lane->is_of_customer;
         if (a->is_warning != b->is_warning)
                 return b->is_warning;
         if (a->recipient->attempts != b->recipient->attempts)

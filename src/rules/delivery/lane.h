@@ -19,6 +19,7 @@ typedef struct Lane {
         unsigned n_items;
         unsigned n_busy; /* items that are not ITEM_WAITING */
         bool gathers;
+        bool is_of_customer;
         usec_t next_made; /* no notification is made before */
         usec_t next_sent; /* and none is sent before, */
         char *last_id;    /* except for this one again */

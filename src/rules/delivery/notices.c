@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "model/incident.h"
 #include "model/item-note.h"
+#include "wording/customer-view.h"
 #include "wording/message-zone.h"
 
 enum { HASH_CHARS = 16 };
@@ -91,6 +92,7 @@ Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeE
         Notice *notice = notice_begin(alert, transition->number, transition->term, transition->when, seed);
 
         (void) notice_add_item(notice, event, transition_copy(transition));
+        customer_view_apply(alert, notice);
         notice_set_zone(notice, alert);
         return notice->recipients->len > 0 ? notice : notice_free(notice);
 }
@@ -313,6 +315,7 @@ void notices_put_new(const Value *value, Delta *delta, const Alert *alert, Notic
                 return;
         }
         notice_set_link(notice, value);
+        customer_view_apply(alert, notice);
         notice_set_zone(notice, alert);
         put_template(value, delta, alert->subject_template, notice->subject_template_hash);
         put_template(value, delta, alert->body_template, notice->body_template_hash);

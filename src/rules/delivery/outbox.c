@@ -153,13 +153,17 @@ static void stop(Outbox *outbox, Item *item, usec_t now_usec) {
 
 /* starting attempts */
 
-/* Warnings leave a slot free, because a receiver may hang on each of them. */
+/* Warnings leave a slot free, because a receiver may hang on each of them. Customers leave half. */
 static bool has_slot(const Outbox *outbox, const Item *item) {
         const guint n_reserved = item->is_warning ? 1 : 0;
-        guint n = 0;
+        guint n = 0, n_of_customers = 0;
 
-        FOREACH (const Item, other, outbox->running)
+        FOREACH (const Item, other, outbox->running) {
                 n += g_strcmp0(other->notice->alert_id, item->notice->alert_id) == 0;
+                n_of_customers += other->lane->is_of_customer;
+        }
+        if (item->lane->is_of_customer && n_of_customers >= DELIVERIES_AT_ONCE / 2)
+                return false;
         return n + n_reserved < DELIVERIES_PER_ALERT &&
                outbox->running->len + n_reserved < DELIVERIES_AT_ONCE;
 }
@@ -310,6 +314,7 @@ static void follow_value(gpointer key, gpointer data, gpointer userdata) {
         const Alert *alert = value_object(outbox->value, RECORD_ALERT, lane->alert_id);
 
         lane->gathers = outbox->gather > 0 && alert && !alert_is_per_incident(alert);
+        lane->is_of_customer = alert && alert->customer;
         lane_release(lane, outbox->value);
 }
 

@@ -369,7 +369,8 @@ static void add_notified(const Value *value, const Outage *outage, Card *card) {
 
                 if (sent->last_at < outage->moved_at) /* that message was about another card */
                         continue;
-                if (!alert || !ladder_has_down(sent) || strv_has(card->notified, alert->name) ||
+                if (!alert || alert->customer || !ladder_has_down(sent) ||
+                                strv_has(card->notified, alert->name) ||
                                 strv_has(card->undelivered, alert->name))
                         continue;
                 if (ladder_undelivered(value, outage->check, alert, sent->down_at))

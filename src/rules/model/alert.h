@@ -29,12 +29,14 @@ typedef struct Alert {
         usec_t after_usec;     /* DOWN waits until the check has been down this long */
         char *hours;           /* base/calendar.h: when each period on duty starts; empty: always on duty */
         usec_t hours_for_usec; /* the length of each period */
+        char *turn;            /* "1/2": on duty in the first of each two weeks; empty: in each week */
         char *time_zone;       /* of the times in the default texts; empty: UTC */
         char **remind;         /* durations since DOWN, ascending; the last one repeats */
         ReportPeriod report;
         char *newer_report; /* Field.newer */
         bool per_incident;  /* the service keeps incidents itself */
         bool separate;      /* checks share no incident, although the preset allows it */
+        bool customer;      /* it listens, and takes no part in the escalation */
         char *smtp_host;
         uint64_t smtp_port; /* 0: see alert_smtp_port() */
         char *smtp_user;

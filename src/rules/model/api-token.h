@@ -48,6 +48,10 @@ bool api_token_covers(const ApiToken *token, const char *entry);
 char **api_token_check_tags(const ApiToken *token, const Check *check);
 bool api_token_sees(const ApiToken *token, const Check *check); /* A caller without a token sees all. */
 bool api_token_owns(const ApiToken *token, const char *owner);  /* owner: of a check or window, or NULL */
+/* A window or an acknowledgement of a token keeps the token's tags as its scope, also after the token is
+ * removed. It never holds back a check outside that scope, not even one that depends on a check within. An
+ * empty scope, as of a user, includes all checks. */
+bool scope_includes(char *const *scope, const Check *check);
 bool api_token_may_probe_any(const ApiToken *token);
 bool api_token_may_probe(const ApiToken *token, const char *host); /* host may be NULL */
 
@@ -109,7 +113,10 @@ typedef enum TokenOutcome {
         TOKEN_NO_QUORUM, /* or the call came after its deadline. Nothing was changed. */
         TOKEN_UNKNOWN_OUTCOME,
         TOKEN_NOT_UP,
-        _TOKEN_OUTCOME_MAX
+        TOKEN_UNAVAILABLE, /* the node lags, or the nodes cannot judge the checks of a wait */
+        _TOKEN_OUTCOME_MAX,
+
+        TOKEN_FIRST_TEMPORARY = TOKEN_TOO_MANY /* a repeat may help */
 } TokenOutcome;
 DECLARE_STRTAB(token_outcome, TokenOutcome);
 

@@ -68,12 +68,16 @@ typedef struct Check {
         char **alert_ids;          /* ids or names */
         char **suppress_alert_ids; /* ids or names */
         char **depends_on;         /* ids or names of checks */
+        char *via;                 /* id or name of the check of its line: cluster/paths.h */
         char **tags;
         usec_t after_usec; /* DOWN waits until the check has been down this long */
         char *description; /* for the recipients of DOWN; never on a public page */
         char *owner; /* the pipeline that manages it: model/api-token.h; empty: people and their files */
         bool disabled;
         bool no_default_alerts;
+        /* Who has written a check with an owner: cluster/owned-fields.h. */
+        bool sent_by_token;    /* its target and its headers */
+        bool disabled_by_user; /* and not by a token */
 
         bool quote_body;
         bool invert;
@@ -91,6 +95,7 @@ typedef struct Check {
         char *login_url;     /* gets login_data first; empty: the check does not log in that way */
         char *login_data;
         char *login_token;  /* the JSON path of the token in the answer; empty: its cookies are sent */
+        char *token_header; /* "NAME" or "NAME: WORD", for that token or that of OAuth; empty: as a bearer */
         char *grpc_service; /* whose health is asked for; empty: that of the whole server */
         char *body_regex;
         char **json;             /* wire/json-path.h */
@@ -151,6 +156,10 @@ bool check_is_database(const Check *check);   /* or a broker: see KIND_DATABASE 
 bool check_verifies_database(const Check *check);
 bool check_can_quote_body(const Check *check);  /* validation would accept quote_body */
 bool check_can_be_unstable(const Check *check); /* it is enabled, has probes, and the mark is not off */
+/* False if the nodes decide the state without contacting a target. */
+static inline bool check_has_probe(const Check *check) {
+        return check->type != CHECK_BEAT && check->type != CHECK_NODE;
+}
 /* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */
 bool check_probes_differently(const Check *a, const Check *b);
 

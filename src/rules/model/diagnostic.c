@@ -71,6 +71,12 @@ char *diagnostic_unknown_text(const ObjectType *type, const char *key, const cha
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
+const char *diagnostic_harmless_key(const Diagnostic *diagnostic) {
+        g_autofree char *quoted = diagnostic->key ? g_strdup_printf(" \"%s\"", diagnostic->key) : NULL;
+
+        return quoted && strstr(diagnostic->text, quoted) ? diagnostic->key : NULL;
+}
+
 char *diagnostic_without_key(const char *text, const char *key) {
         g_autofree char *quoted = g_strdup_printf(" \"%s\"", key);
         GString *s = g_string_new(text);

@@ -28,5 +28,7 @@ static inline const char *diagnostic_fact(const Diagnostic *diagnostic) {
  * the advice is added; it may be NULL. The key is quoted only if it consists of words, such as "retries",
  * because any other may be a secret. The caller frees the result. */
 char *diagnostic_unknown_text(const ObjectType *type, const char *key, const char *advice);
+/* The key, if such a text quotes it. Otherwise NULL. */
+const char *diagnostic_harmless_key(const Diagnostic *diagnostic);
 /* Such a text without its key, if the key's place shows that it may be a secret. The caller frees. */
 char *diagnostic_without_key(const char *text, const char *key);

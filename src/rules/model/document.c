@@ -128,7 +128,9 @@ bool alert_applies_by_default(const Alert *alert, const Check *check) {
 }
 
 bool alert_applies(const Alert *alert, const Check *check) {
-        return !alert->disabled &&
+        const bool is_internal = alert->customer && check->type == CHECK_NODE;
+
+        return !alert->disabled && !is_internal &&
                (alert_applies_by_default(alert, check) || is_among(check->alert_ids, alert) ||
                                tags_select(alert->tags, check->tags)) &&
                !alert_is_suppressed(alert, check);

@@ -16,7 +16,8 @@ const ObjectType error_parts_type = OBJECT_TYPE(ErrorParts, "error", error_parts
 
 /* The texts may quote a user, and another node must be able to decode them. */
 ErrorParts *error_parts_of(const Diagnostic *diagnostic) {
-        const char *path = diagnostic->field ?: "";
+        const char *path =
+                        text_is_set(diagnostic->field) ? diagnostic->field : diagnostic_harmless_key(diagnostic) ?: "";
         g_autofree char *field = g_strndup(path, strcspn(path, "[."));
         ErrorParts *parts = error_parts_new();
 

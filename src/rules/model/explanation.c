@@ -2,6 +2,7 @@
 #include "model/explanation.h"
 
 #include "base/limits.h"
+#include "base/list.h"
 #include "model/findings.h"
 #include "model/level.h"
 #include "model/reason.h"
@@ -59,14 +60,24 @@ static const Field explained_vote_fields[] = {
         FIELD(ExplainedVote, certificate_expires, FIELD_TIME),
         FIELD(ExplainedVote, recent, FIELD_LIST, .object = &recent_probe_type, .max = RECENT_PROBES_MAX),
         FIELD(ExplainedVote, failure, FIELD_OBJECT, .object = &failed_probe_type),
+        FIELD(ExplainedVote, failed_step, FIELD_ENUM, .names = &login_step_table, .since = LEVEL_2_1),
+        FIELD(ExplainedVote, next_login_in, FIELD_DURATION, .since = LEVEL_2_1),
 };
 const ObjectType explained_vote_type = OBJECT_TYPE(ExplainedVote, "vote", explained_vote_fields);
+
+const char *explained_votes_unreached_note(const GPtrArray *votes) {
+        FOREACH (const ExplainedVote, vote, votes)
+                if (reason_is_refused_login(vote->reason))
+                        return "No " UNPASSED_RULE ".";
+        return "No " UNREACHED_RULE ".";
+}
 
 static const Field ladder_step_fields[] = {
         FIELD(LadderStep, alert, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(LadderStep, after, FIELD_DURATION),
         FIELD(LadderStep, hours, FIELD_STRING),
         FIELD(LadderStep, hours_for, FIELD_DURATION),
+        FIELD(LadderStep, turn, FIELD_STRING, .max = NAME_MAX_BYTES, .since = LEVEL_2_1),
         FIELD(LadderStep, sent_at, FIELD_TIME),
         FIELD(LadderStep, next, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(LadderStep, next_at, FIELD_TIME),

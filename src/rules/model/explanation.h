@@ -65,10 +65,14 @@ typedef struct ExplainedVote {
         usec_t tls;
         usec_t first_byte;
         usec_t certificate_expires;
+        LoginStep failed_step;
+        usec_t next_login_in; /* with a failed step; 0: the next probe logs in */
         GPtrArray *recent;    /* of RecentProbe, oldest first */
         FailedProbe *failure; /* its last one, or NULL */
 } ExplainedVote;
 DECLARE_OBJECT(ExplainedVote, explained_vote);
+/* Says why DOWN needs a failure on every node. votes: of ExplainedVote */
+const char *explained_votes_unreached_note(const GPtrArray *votes);
 
 /* When one alert is notified of the check. Instants are CLOCK_REALTIME. */
 typedef struct LadderStep {
@@ -76,6 +80,7 @@ typedef struct LadderStep {
         usec_t after; /* the longer delay of the check and the alert */
         char *hours;
         usec_t hours_for;
+        char *turn;
         /* in the present incident */
         usec_t sent_at; /* of its DOWN; 0: it has none */
         char *next;     /* "DOWN" or "RECOVERED"; empty: nothing waits */

@@ -78,6 +78,9 @@ static const FormWords check_words[] = {
         { "login_data", "Login body", SESSION, "JSON, or a form such as user=monitor&password=SECRET" },
         { "login_token", "Token in the answer", SESSION,
                         "A JSON path such as data.token. If it is empty, the cookies are sent" },
+        { "token_header", "Header for the token", SESSION,
+                        "Such as X-Token, or \"Authorization: Token\". If it is empty, it is a bearer "
+                        "token" },
 
         { "server_name", "Server name", TLS, "Request and verify this name instead of the host" },
         { "http_server_name", "Server name", TLS },
@@ -97,6 +100,7 @@ static const FormWords check_words[] = {
         { "all_addresses", "Every address", NETWORK },
         { "resolvers", "Name servers", NETWORK },
         { "proxy", "Proxy", NETWORK },
+        { "via", "Behind the line", NETWORK, "While that check fails, this one is not observed" },
         { "rdap_server", "RDAP server", NETWORK },
 
         { "description", "Runbook", NOTIFICATIONS },
@@ -129,10 +133,12 @@ static const FormWords alert_words[] = {
         { "separate", "Separate incidents", NULL, "One for each check, even if many fail together" },
 
         { "tags", "For the tags", TIMES, "Such as db, or shop+prod for the checks with both tags" },
+        { "customer", "For a customer", TIMES, "Only outages and reports, without internal texts" },
         { "remind", "Remind after", TIMES },
         { "report", "Report", TIMES },
         { "hours", "Hours from", TIMES },
         { "hours_for", "Hours for", TIMES },
+        { "turn", "Turn", TIMES, "1/2 is the first of each two weeks, and 2/2 the second" },
 
         { "oauth_url", "Token URL", LOGIN },
         { "oauth_client", "Client ID", LOGIN },

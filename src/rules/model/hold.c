@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "model/level.h"
 
 #define KIND_ROW(kind, name, places, sentence) { name, places, sentence },
 static const struct {
@@ -23,8 +24,13 @@ const char *hold_kind_sentence(HoldKind kind) {
         return kinds[kind].sentence;
 }
 
+/* No check has a path before that level. */
+static uint64_t level_of_kind(const void *object) {
+        return ((const HoldInfo *) object)->kind == HOLD_PATH_DOWN ? LEVEL_2_1 : 0;
+}
+
 static const Field hold_info_fields[] = {
-        FIELD(HoldInfo, kind, FIELD_ENUM, .names = &hold_kind_table),
+        FIELD(HoldInfo, kind, FIELD_ENUM, .names = &hold_kind_table, .value_since = level_of_kind),
         FIELD(HoldInfo, name, FIELD_STRING),
         FIELD(HoldInfo, until, FIELD_TIME),
         FIELD(HoldInfo, reason, FIELD_STRING),

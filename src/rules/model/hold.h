@@ -43,7 +43,9 @@ typedef enum HoldPlace {
                         "waits for a probe that confirms the expiry date")                                  \
         X(HOLD_RENEWING, "renewing", HOLD_IN_WITHHELD, "waits while the nodes confirm a renewal")           \
         X(HOLD_SPACED, "spaced", HOLD_IN_WITHHELD,                                                          \
-                        "waits, because the alert gets one such message in 10 minutes")
+                        "waits, because the alert gets one such message in 10 minutes")                     \
+        X(HOLD_PATH_DOWN, "path down", HOLD_IN_WITHHELD,                                                    \
+                        "is not sent, because the outage of the check's line is reported or planned")
 
 #define HOLD_KIND_MEMBER(kind, name, places, sentence) kind,
 typedef enum HoldKind {

@@ -160,6 +160,7 @@ typedef struct Incident {
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
         char *ack_reason;
+        char **ack_scope; /* of the token that has acknowledged it: see scope_includes() */
         /* Set when it reopens although no alert waits for RECOVERED, so that people see a new outage: */
         uint64_t restart; /* the number of that transition */
         /* ack_until at that time; a later acknowledgement differs, whichever master takes it */
@@ -219,6 +220,7 @@ typedef struct Period {
         usec_t announced;
         usec_t changed;
         usec_t first_start; /* with which it was announced, if it has moved since; pages name it by that */
+        char **scope;       /* as in its window */
 } Period;
 DECLARE_OBJECT(Period, period);
 

@@ -73,6 +73,13 @@ static const Field peer_info_fields[] = {
 };
 const ObjectType peer_info_type = OBJECT_TYPE(PeerInfo, "peer", peer_info_fields);
 
+static const Field alert_period_fields[] = {
+        FIELD(AlertPeriod, from, FIELD_TIME),
+        FIELD(AlertPeriod, until, FIELD_TIME),
+        FIELD(AlertPeriod, active, FIELD_BOOL),
+};
+const ObjectType alert_period_type = OBJECT_TYPE(AlertPeriod, "period", alert_period_fields);
+
 static const Field finding_fields[] = {
         FIELD(Finding, name, FIELD_STRING),
         FIELD(Finding, verdict, FIELD_STRING),

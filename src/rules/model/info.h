@@ -92,6 +92,13 @@ const char *check_info_noun(const CheckInfo *check); /* for people: "server", "j
 bool check_info_has_findings(const CheckInfo *check);
 const char *check_info_stale_words(const CheckInfo *check); /* "too few votes" */
 
+/* One period of an alert's hours. */
+typedef struct AlertPeriod {
+        usec_t from, until;
+        bool active; /* it has begun */
+} AlertPeriod;
+DECLARE_OBJECT(AlertPeriod, alert_period);
+
 typedef struct AlertInfo {
         Alert alert;      /* must be first */
         char *endpoint;   /* "smtp.example.com:587" */
@@ -102,6 +109,7 @@ typedef struct AlertInfo {
         FailedTest *failed_test; /* NULL or empty: there is none */
         struct Reason *reason;   /* of the answer; NULL or empty: there is none */
         usec_t retry_at;         /* of the next attempt, while it fails; 0: none is planned */
+        GPtrArray *periods;      /* of AlertPeriod: hours_list_periods() */
 } AlertInfo;
 DECLARE_OBJECT(AlertInfo, alert_info);
 
@@ -208,4 +216,6 @@ DECLARE_OBJECT(NodeInfo, node_info);
                         FIELD(AlertInfo, failed_test, FIELD_OBJECT, .object = &failed_test_type),           \
                         FIELD(AlertInfo, reason, FIELD_OBJECT, .object = &reason_type,                      \
                                         .flags = FIELD_YIELDS),                                             \
-                        FIELD(AlertInfo, retry_at, FIELD_TIME, .flags = FIELD_YIELDS)
+                        FIELD(AlertInfo, retry_at, FIELD_TIME, .flags = FIELD_YIELDS),                      \
+                        FIELD(AlertInfo, periods, FIELD_LIST, .object = &alert_period_type,                 \
+                                        .flags = FIELD_YIELDS)

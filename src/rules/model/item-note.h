@@ -64,6 +64,8 @@ typedef enum NoteFlag {
         NOTED_ANONYMOUS, /* alerts/anonymous.h */
         /* RECOVERED */
         NOTED_JOB_FAILED, /* subject: Beat.untold_failure */
+        /* any event; it has no phrase */
+        NOTED_FOR_CUSTOMER, /* wording/customer-view.h */
         _NOTE_FLAG_MAX
 } NoteFlag;
 

@@ -19,6 +19,7 @@ typedef struct Maintenance {
         char *reason;
         char *announce; /* the public text for status pages; empty: they do not announce the window */
         char *owner;    /* like Check.owner */
+        char **scope;   /* of the token that has put it: see scope_includes() */
         usec_t ended;   /* the start of the latest occurrence that was ended early */
         uint64_t order;
         uint64_t revision;

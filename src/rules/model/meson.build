@@ -43,6 +43,7 @@ room_sources = files(
         'page-look.c',
         'page-words.c',
         'page.c',
+        'path.c',
         'peer.c',
         'plugin-output.c',
         'preset.c',
@@ -59,4 +60,5 @@ room_sources = files(
         'stored-reasons.c',
         'to-phrase.c',
         'vantage.c',
+        'wait.c',
 )

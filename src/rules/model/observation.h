@@ -23,6 +23,10 @@ typedef enum NameScope {
 } NameScope;
 DECLARE_STRTAB(name_scope, NameScope);
 
+/* The part of a probe that has failed, if its check logs in first. */
+typedef enum LoginStep { LOGIN_STEP_NONE, LOGIN_STEP_LOGIN, LOGIN_STEP_REQUEST } LoginStep;
+DECLARE_STRTAB(login_step, LoginStep);
+
 /* What a voter says about its recent probes of a check: verdict/recent.h. */
 typedef struct TrackRecord {
         bool is_unstable;
@@ -60,11 +64,14 @@ typedef struct Observation {
         /* The target has asked for a pause or refused a login, or an early probe would abstain alike. */
         bool keeps_pace;
         bool is_public;         /* a lone voter has found only public addresses; neither copied nor sent */
+        usec_t pause_usec;      /* its Retry-After; 0: none. Neither copied nor sent. */
         usec_t look_again_usec; /* CLOCK_BOOTTIME of a probe that can decide; 0: none. Like keeps_pace. */
         char *detail;           /* UTF-8, no control characters; "" when ok */
         struct Reason *reason;  /* that gives the detail; NULL when ok */
         char *address;          /* the numeric address used, "" when none */
         NameScope name_scope;
+        LoginStep failed_step;
+        usec_t next_login; /* with a failed step: the first probe after this time from its end logs in */
         usec_t age;     /* since the probe ended, when sent; the receiver stamps now - age */
         usec_t total;   /* duration of the probe */
         usec_t resolve; /* phases, each 0 where it did not happen */

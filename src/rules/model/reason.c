@@ -116,6 +116,16 @@ bool votes_share_cause(
                (reason_measures_time(reason) && reason_measures_time(other));
 }
 
+bool reason_is_refused_login(const Reason *reason) {
+        return reason && (reason->kind == REASON_TOKEN_REFUSED || reason->kind == REASON_LOGIN_REFUSED);
+}
+
+bool reason_is_missing_beat(const Reason *reason) {
+        return reason &&
+               (reason->kind == REASON_JOB_LATE || reason->kind == REASON_SERVER_LATE ||
+                               reason->kind == REASON_JOB_UNFINISHED || reason->kind == REASON_JOB_TOO_LONG);
+}
+
 bool reason_lacks_network(const Reason *reason) {
         return reason->kind == REASON_NO_INTERNET || reason->kind == REASON_NO_ROUTE ||
                reason->kind == REASON_RESOLVER_FAILS || reason->kind == REASON_RESOLVER_SILENT;

@@ -68,6 +68,9 @@ DECLARE_STRTAB(fault, Fault);
         X(REASON_NO_NSS_MODULE, "no-nss-module", FAULT_NODE)                                                \
         X(REASON_OVERLOADED, "overloaded", FAULT_NODE)                                                      \
         X(REASON_STALLED, "stalled", FAULT_NODE)                                                            \
+        /* the line to an office; subject: its path */                                                      \
+        X(REASON_PATH_FAILS, "path-fails", FAULT_SERVICE)                                                   \
+        X(REASON_PATH_POOR, "path-poor", FAULT_SERVICE)                                                     \
         /* the nodes of the cluster */                                                                      \
         X(REASON_NODE_SILENT, "node-silent", FAULT_TARGET)                                                  \
         X(REASON_NODE_REBOOTS, "node-reboots", FAULT_TARGET)                                                \
@@ -119,6 +122,10 @@ DECLARE_OBJECT(Reason, reason);
 Fault reason_fault(const Reason *reason);
 /* The node cannot reach the internet, or no resolver answers it. */
 bool reason_lacks_network(const Reason *reason);
+/* A job or a server has not reported in time. Accepts NULL. */
+bool reason_is_missing_beat(const Reason *reason);
+/* A server has answered, but has not taken the login. Accepts NULL. */
+bool reason_is_refused_login(const Reason *reason);
 /* Whether its sentence has a response time, which differs from one probe to the next. Accepts NULL. */
 bool reason_measures_time(const Reason *reason);
 /* Whether the first failure has got further than the second: an answer says more than a refusal, and that

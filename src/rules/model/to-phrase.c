@@ -65,6 +65,10 @@ static char *uncounted(const Reason *reason) {
                         reason->down > 1 ? "do" : "does");
 }
 
+static const char *path_of(const Reason *reason) {
+        return text_is_set(reason->subject) ? reason->subject : "the line";
+}
+
 static char *sentence_from_values(const Reason *reason) {
         switch (reason->kind) {
         case REASON_REDIRECTED:
@@ -81,6 +85,10 @@ static char *sentence_from_values(const Reason *reason) {
         case REASON_NODE_UNCOUNTED:
         case REASON_DISK_FAILING:
                 return uncounted(reason);
+        case REASON_PATH_FAILS:
+                return g_strconcat(path_of(reason), " does not answer", NULL);
+        case REASON_PATH_POOR:
+                return g_strconcat("no good answer, but ", path_of(reason), " may be losing packets", NULL);
         case REASON_NODES_DISAGREE:
                 return g_strdup_printf("too few nodes agree: %" G_GUINT64_FORMAT " up, %" G_GUINT64_FORMAT
                                        " down",
@@ -255,6 +263,7 @@ char *note_flag_to_phrase(const NoticeItem *item, NoteFlag flag) {
         case NOTED_CHECK_REMOVED:
         case NOTED_CHECK_DISABLED:
         case NOTED_ANONYMOUS:
+        case NOTED_FOR_CUSTOMER:
         case _NOTE_FLAG_MAX:
                 break;
         }

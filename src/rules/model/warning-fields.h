@@ -1,6 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The field of the warning about the incidents that an alert can no longer end. Clients ask the user before
- * they make a change with this warning. cockpit/forms/effects.js has the same word. */
-#define WARNING_FIELD_INCIDENTS "incidents"
+/* The fields of the warnings that clients show before they make the change, with a question.
+ * cockpit/forms/effects.js has the same words. */
+
+#include <glib.h>
+
+#define WARNING_FIELD_INCIDENTS "incidents"     /* an alert can no longer end them */
+#define WARNING_FIELD_OVERWRITTEN "overwritten" /* the owner of the check will undo the edit */
+
+static inline bool warning_field_is_grave(const char *field) {
+        return g_strcmp0(field, WARNING_FIELD_INCIDENTS) == 0 ||
+               g_strcmp0(field, WARNING_FIELD_OVERWRITTEN) == 0;
+}

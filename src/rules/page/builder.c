@@ -175,7 +175,7 @@ static PageData *data_of(const Page *page, const PagePresent *present) {
 PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
         const int64_t now = seconds_of(present->now);
         size_t omitted;
-        g_autoptr(GArray) shown = page_checks(present->value, page, &omitted);
+        g_autoptr(GArray) shown = page_checks_indexed(present->value, present->by_tag, page, &omitted);
         _cleanup_(holds_freep) Holds *holds =
                         holds_new(present->value, &rule_timing_default, /* master= */ NULL, present->now);
         PageBuilder *builder = g_new0(PageBuilder, 1);

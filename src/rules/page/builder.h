@@ -19,6 +19,7 @@ typedef struct PagePresent {
         usec_t unknown_since; /* as in PageData */
         Knowledge (*know)(const char *check_id, const void *userdata);
         const void *userdata;
+        const struct Selectors *by_tag; /* checks_by_tag() of the value, or NULL */
 } PagePresent;
 
 PageBuilder *page_builder_new(const Page *page, const PagePresent *present);

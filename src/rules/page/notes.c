@@ -133,8 +133,7 @@ static const StatusNote *last_note(const NoteThread *thread) {
         return thread->notes->pdata[thread->notes->len - 1];
 }
 
-static void add_open_ids(GHashTable *ids, const GPtrArray *notes, const Value *value, const Page *page) {
-        g_autoptr(GArray) checks = page_checks(value, page, /* ret_omitted= */ NULL);
+static void add_open_ids(GHashTable *ids, const GPtrArray *notes, const GArray *checks) {
         g_autoptr(GHashTable) shown = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GPtrArray) threads = NULL;
 
@@ -150,9 +149,13 @@ static void add_open_ids(GHashTable *ids, const GPtrArray *notes, const Value *v
 static GHashTable *ids_open_on_pages(const GPtrArray *notes, const Value *value) {
         g_autoptr(GPtrArray) pages = value_in_order(value, RECORD_PAGE);
         GHashTable *ids = g_hash_table_new(g_str_hash, g_str_equal);
+        _cleanup_(selectors_freep) Selectors *by_tag = checks_by_tag(value);
 
-        FOREACH (const Page, page, pages)
-                add_open_ids(ids, notes, value, page);
+        FOREACH (const Page, page, pages) {
+                g_autoptr(GArray) checks = page_checks_indexed(value, by_tag, page, /* ret_omitted= */ NULL);
+
+                add_open_ids(ids, notes, checks);
+        }
         return ids;
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "model/document.h"
+#include "model/path.h"
 #include "model/remedy.h"
 #include "problems/groups.h"
 #include "problems/outage-words.h"
@@ -65,8 +66,8 @@ static bool is_behind(const CheckInfo *check, GHashTable *causes) {
         if (!causes || !check_find_hold(check, HOLD_NO_ALERT) ||
                         !g_hash_table_contains(causes, check->check.id ?: ""))
                 return false;
-        for (char **other = check->check.depends_on; other && *other; other++)
-                if (g_hash_table_contains(causes, *other))
+        for (unsigned i = 0; check_dependency_at(&check->check, i); i++)
+                if (g_hash_table_contains(causes, check_dependency_at(&check->check, i)))
                         return true;
         return false;
 }
@@ -251,7 +252,7 @@ static bool lacks_alert(const Subject *subject) {
         bool has_enabled = false;
 
         FOREACH (const Alert, alert, subject->reading->alerts) {
-                if (alert_applies(alert, &subject->check->check))
+                if (!alert->customer && alert_applies(alert, &subject->check->check))
                         return false;
                 has_enabled |= !alert->disabled;
         }
@@ -264,6 +265,8 @@ static Remedy *find_alert_remedy(const Subject *subject) {
         FOREACH (const Alert, alert, subject->reading->alerts) {
                 Alert enabled = *alert;
 
+                if (alert->customer)
+                        continue;
                 enabled.disabled = false;
                 if (alert_applies(&enabled, &subject->check->check))
                         return remedy_of(REMEDY_ENABLE_ALERT, alert->name);
@@ -271,6 +274,13 @@ static Remedy *find_alert_remedy(const Subject *subject) {
                         usable = alert->name;
         }
         return remedy_of_edit(REMEDY_EDIT_CHECK, subject->name, "alert_ids", usable);
+}
+
+static bool has_customer(const Subject *subject) {
+        FOREACH (const Alert, alert, subject->reading->alerts)
+                if (alert->customer && alert_applies(alert, &subject->check->check))
+                        return true;
+        return false;
 }
 
 static void add_no_alert(const Subject *subject) {
@@ -281,6 +291,8 @@ static void add_no_alert(const Subject *subject) {
 
         problem->due_at = subject->reading->at;
         problem->remedy = find_alert_remedy(subject);
+        if (has_customer(subject))
+                problem_add_reason(problem, "a customer's alert does not count");
 }
 
 /* ---- all ---- */

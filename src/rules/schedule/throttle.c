@@ -7,6 +7,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "cluster/changed-checks.h"
+#include "model/proxy.h"
 #include "schedule/destination.h"
 #include "schedule/schedule.h"
 
@@ -113,23 +114,38 @@ static uint64_t probes_per_day(const Check *check) {
         return MAX(USEC_PER_DAY / check_interval(check), 1);
 }
 
+/* Two offices may both have a 192.168.1.20, so the proxy is a part of each key. This node never learns the
+ * address of a name there, so all names behind one proxy count as one server. Returns that server's key. */
+static char *move_behind_proxy(Destination *to, const char *url) {
+        g_autofree char *proxy = proxy_masked(url), *host = TAKE_PTR(to->host);
+
+        to->host = g_strjoin(" ", proxy, host, NULL);
+        return g_strdup(g_hostname_is_ip_address(host) ? to->host : proxy);
+}
+
 /* NULL: the check has no server. */
 static Member *member_new(Throttle *throttle, Record *record) {
         const Check *check = record->object;
         _cleanup_(destination_done) Destination to = {};
         const uint64_t per_day = probes_per_day(check);
+        g_autofree char *server = NULL;
         Member *member;
         Group *host;
 
         if (check->disabled || !destination_of_check(check, &to))
                 return NULL;
 
+        if (proxy_is_set(check->proxy))
+                server = move_behind_proxy(&to, check->proxy);
+        else if (g_hostname_is_ip_address(to.host))
+                server = g_strdup(to.host);
+
         host = group_join(throttle->hosts, to.host, to.port, 1, per_day);
         host->port = group_join(throttle->ports, "", to.port, 1, per_day);
         if (host->server)
                 (void) group_join(throttle->servers, host->server->key.host, to.port, 1, per_day);
-        else if (g_hostname_is_ip_address(to.host))
-                host_move(throttle, host, to.host);
+        else if (server)
+                host_move(throttle, host, server);
 
         member = g_new(Member, 1);
         *member = (Member){ .record = record_ref(record), .host = host };
@@ -304,7 +320,9 @@ void throttle_note_address(Throttle *throttle, const char *check_id, const char 
         const Member *member = g_hash_table_lookup(throttle->members, check_id);
         const Group *server = member ? member->host->server : NULL;
 
-        if (member && text_is_set(address) && !(server && g_str_equal(server->key.host, address)))
+        if (!member || proxy_is_set(((const Check *) member->record->object)->proxy)) /* it is the proxy's */
+                return;
+        if (text_is_set(address) && !(server && g_str_equal(server->key.host, address)))
                 host_move(throttle, member->host, address);
 }
 

@@ -14,7 +14,8 @@
  * It also shrinks if the checks could otherwise not keep their intervals.
  *
  * The address of a name is that of its last probe. Until then, a name may lead to any server. So such
- * names of a port count as one server, and the other probes of that port wait for them.
+ * names of a port count as one server, and the other probes of that port wait for them. An address behind
+ * the proxy of a check is a server of that proxy's network.
  *
  * Instants are CLOCK_BOOTTIME. */
 

@@ -7,8 +7,10 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "cluster/paths.h"
 #include "model/kinds.h"
 #include "schedule/program-queue.h"
+#include "verdict/line.h"
 #include "verdict/pace.h"
 
 /* How a suspicion becomes a transition.
@@ -155,7 +157,8 @@ void verdict_ask_round(Verdict *verdict, const char *check_id, usec_t now_usec) 
 }
 
 static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
-        usec_t lasts = usec_add(verdict->probe_wait + check_timeout(votes->check),
+        const usec_t for_test = path_test_duration(check_path(verdict->value, votes->check));
+        usec_t lasts = usec_add(verdict->probe_wait + check_timeout(votes->check) + for_test,
                         verdict->timing.round_slack + verdict->lateness);
 
         votes->round = next_round(verdict);

@@ -153,6 +153,13 @@ static void add_missing_votes(
         (void) reasons_add(reasons, &(Reason){ .fault = FAULT_NODE, .text = text->str });
 }
 
+static const char *unreached_fact(const GPtrArray *reasons) {
+        FOREACH (const Reason, reason, reasons)
+                if (reason_is_refused_login(reason))
+                        return "no " UNPASSED_RULE;
+        return "no " UNREACHED_RULE;
+}
+
 GPtrArray *verdict_unprobed_reasons(const Verdict *verdict, const char *check_id, usec_t now_usec) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
@@ -167,7 +174,7 @@ GPtrArray *verdict_unprobed_reasons(const Verdict *verdict, const char *check_id
                                 g_strdup_printf("seen %s, but a second probe has not confirmed that",
                                                 check_state_to_string(seen));
         else if (tally.down_needs_all && tally.not_ok > 0 && tally.ok == 0)
-                (void) reasons_add(&reasons, &(Reason){ .text = (char *) UNREACHED_FACT });
+                (void) reasons_add(&reasons, &(Reason){ .text = (char *) unreached_fact(of_votes) });
         else if (tally.not_ok > 0)
                 (void) reasons_add(&reasons, &(Reason){ .kind = REASON_NODES_DISAGREE,
                                                              .up = tally.ok,

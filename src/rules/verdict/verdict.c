@@ -5,6 +5,8 @@
 #include <errno.h>
 
 #include "cluster/changed-checks.h"
+#include "cluster/dependencies.h"
+#include "cluster/paths.h"
 #include "cluster/voters.h"
 #include "verdict/check-votes.h"
 
@@ -204,6 +206,23 @@ static void follow_check(Verdict *verdict, const Value *value, const char *check
         earned_configure(verdict, votes, now_usec);
 }
 
+/* A path gets another place with the first check behind it, and when the last one leaves. source: the value
+ * before or after the change. */
+static void follow_path_of(Verdict *verdict, const Value *source, const char *check_id, usec_t now_usec) {
+        const Check *check = value_object(source, RECORD_CHECK, check_id);
+        const Check *path = check && check_has_path(check) ? dependencies_find(source, check->via) : NULL;
+        CheckVotes *votes = path ? verdict_find(verdict, path->id) : NULL;
+        TargetPlace place;
+
+        if (!votes)
+                return;
+        place = check_target_place(verdict->value, votes->check);
+        if (place == votes->place_of_target)
+                return;
+        earned_move_place(votes, place);
+        earned_configure(verdict, votes, now_usec);
+}
+
 static const char *cluster_proxy(const Value *value) {
         const ClusterMeta *meta = value_meta(value);
 
@@ -246,6 +265,11 @@ void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec) {
                                         RECORD_BIT(RECORD_CERTIFICATE) | RECORD_BIT(RECORD_REACH));
         FOREACH (const char, id, ids)
                 follow_check(verdict, value, id, now_usec);
+        if (before && value_differs(before, value, RECORD_BIT(RECORD_CHECK)))
+                FOREACH (const char, id, ids) {
+                        follow_path_of(verdict, before, id, now_usec);
+                        follow_path_of(verdict, value, id, now_usec);
+                }
         if (before)
                 follow_cluster(verdict, before, now_usec);
 }

@@ -245,6 +245,8 @@ static char *advice_for_blind_check(const NoticeItem *item) {
                 return g_strdup("on the database's server, run: mysqladmin flush-hosts");
         if (setting)
                 return advice_for_settings(&check_type, setting);
+        if (reasons_find(reasons, REASON_PATH_FAILS) || reasons_find(reasons, REASON_PATH_POOR))
+                return g_strdup("check the line to the target, from each monitoring node");
         if (reasons_find(reasons, REASON_NODES_DISAGREE))
                 return g_strjoin(", then ", "try the target yourself", own_trouble, NULL);
         return g_strdup(own_trouble);

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'customer-view.c',
         'event-list.c',
         'footer.c',
         'markdown.c',

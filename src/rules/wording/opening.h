@@ -2,7 +2,8 @@
 #pragma once
 
 /* Some services identify an incident by texts that users can edit, such as the name of the check. So the
- * incident keeps these texts from its first message to the alert. Presets read them as .Opening. */
+ * incident keeps these texts from its first message to the alert. Presets read them as .Opening. For a
+ * customer, they name a check that has left its selection. */
 
 #include "model/incident.h"
 #include "model/setting.h"

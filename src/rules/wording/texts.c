@@ -108,29 +108,38 @@ static bool shares_its_event(const Writer *writer, const NoticeItem *item) {
         return false;
 }
 
+/* What the reader should do. name: of the item's check. */
+static void add_advice(const Writer *writer, GString *footer, const NoticeItem *item, const char *name,
+                bool has_link) {
+        const bool is_single = writer->message->notice->items->len == 1;
+        g_autofree char *common_advice =
+                        shares_its_event(writer, item) ? footer_common_advice(writer->message->notice, item)
+                                                       : NULL;
+        g_autofree char *advice = common_advice ? NULL : footer_advice_text(item, name);
+
+        add_part(footer, "\n",
+                        advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
+        add_part(footer, "\n", g_strdup(common_advice));
+        add_part(footer, "\n", footer_findings_advice(writer->message->notice));
+        add_part(footer, "\n", footer_command_text(item, name, has_link));
+}
+
 /* In a message about several events, the footer is about the first. A mail has the times in its list. */
 static void add_footer(const Writer *writer, MessageContext *context, const NoticeItem *item) {
         const char *name = message_context_get(context)->check->name.bytes;
         const bool is_single = writer->message->notice->items->len == 1;
         const bool has_link = message_context_get(context)->link.n > 0;
-        g_autofree char *common_advice =
-                        shares_its_event(writer, item) ? footer_common_advice(writer->message->notice, item)
-                                                       : NULL;
-        g_autofree char *time = NULL, *advice = NULL;
+        g_autofree char *time = NULL;
         GString *footer;
 
         if (!has_footer(writer, item))
                 return;
         footer = g_string_new(NULL);
         time = is_single || !writer->options->is_mail ? footer_time_text(item, writer->zones) : NULL;
-        advice = common_advice ? NULL : footer_advice_text(item, name);
         add_part(footer, "\n", time && !is_single ? g_strjoin(": ", name, time, NULL) : TAKE_PTR(time));
         add_part(footer, "\n", footer_unmonitored_text(writer->message->notice));
-        add_part(footer, "\n",
-                        advice && !is_single ? g_strjoin(": ", name, advice, NULL) : TAKE_PTR(advice));
-        add_part(footer, "\n", g_strdup(common_advice));
-        add_part(footer, "\n", footer_findings_advice(writer->message->notice));
-        add_part(footer, "\n", footer_command_text(item, name, has_link));
+        if (!item_note_has(item, NOTED_FOR_CUSTOMER))
+                add_advice(writer, footer, item, name, has_link);
         add_lines(context, writer->options->is_mail ? "\n\n" : "\n",
                         quote(writer, g_string_free(footer, /* free_segment= */ FALSE)));
 }

@@ -49,7 +49,8 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         ENDING " renewed until {{.Until}}\n" TARGET },
         [NOTICE_TEST] = { CLASS_TEST, "DOWN", "⚪ ",
                         "only a test, nothing is down\n"
-                        "notifications through the alert {{.Alert}} reach you; sent by {{.Node}}",
+                        "notifications through the alert {{.Alert}} reach you{{with .Node}}; sent by "
+                        "{{.}}{{end}}",
                         .is_of_qu = true },
         [NOTICE_NO_QUORUM] = { CLASS_DOWN, "NO QUORUM", "🔴 ", NO_QUORUM },
         [NOTICE_QUORUM] = { CLASS_RECOVERED, "QUORUM", "🟢 ",

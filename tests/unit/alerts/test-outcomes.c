@@ -60,6 +60,10 @@ static void for_other_checks(void) {
         s.alert->is_default = false;
 }
 
+static void of_a_customer(void) {
+        s.alert->customer = true;
+}
+
 static void second_level_after_10(void) {
         s.alert->after_usec = 10 * MINUTE;
         fixture_put(&s.value, RECORD_ALERT, fixture_discord("first", /* is_default= */ true));
@@ -189,6 +193,7 @@ static const Situation situations[] = {
         { &OUTCOME_ALERT_DISABLED, { disabled } },
         { &OUTCOME_CHECK_NOT_WATCHED, { unwatched } },
         { &OUTCOME_ALERT_DOES_NOT_APPLY, { for_other_checks } },
+        { &OUTCOME_NOT_FOR_CUSTOMERS, { up_at_1, unstable, of_a_customer } },
         { &OUTCOME_ALERT_ITSELF_FAILS, { about_the_alert } },
         { &OUTCOME_ALREADY_TOLD, { told } },
         { &OUTCOME_ALREADY_TOLD, { told, reminds_at_5, acknowledged } },

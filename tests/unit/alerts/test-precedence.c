@@ -99,10 +99,31 @@ static void test_tags(void) {
                         "");
 }
 
+static void test_new_check_and_longer_delay(void) {
+        assert_says(OPS("after: 5m"), OPS("after: 5m") CHAT("default: false") WEB("alert_ids: [chat]"),
+                        LOSES_BOTH);
+        assert_says(OPS("after: 5m") CHAT("default: false"),
+                        OPS("after: 5m") CHAT("default: false") WEB("alert_ids: [chat]"), "");
+        assert_says(OPS("after: 1m") CHAT("default: true"), OPS("after: 5m") CHAT("default: true"),
+                        LOSES_BOTH);
+        assert_says(OPS("after: 5m") CHAT("default: true"), OPS("after: 9m") CHAT("default: true"), "");
+}
+
+static void test_customer(void) {
+        assert_says(OPS("after: 5m") WEB("tags: [a]"),
+                        OPS("after: 5m") CHAT("customer: true") WEB("alert_ids: [chat]"), "");
+        assert_says(OPS("after: 5m") CHAT("customer: true") WEB("alert_ids: [chat]"),
+                        OPS("after: 5m") CHAT("customer: false") WEB("alert_ids: [chat]"), LOSES_BOTH);
+        assert_says(OPS("after: 9m") CHAT("customer: true, after: 5m") WEB("alert_ids: [chat]"),
+                        OPS("after: 0s") CHAT("customer: true, after: 5m") WEB("alert_ids: [chat]"), "");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/alerts/precedence/a-minute", test_a_minute);
         g_test_add_func("/alerts/precedence/change", test_change);
         g_test_add_func("/alerts/precedence/tags", test_tags);
+        g_test_add_func("/alerts/precedence/new-check-and-longer-delay", test_new_check_and_longer_delay);
+        g_test_add_func("/alerts/precedence/customer", test_customer);
         return g_test_run();
 }

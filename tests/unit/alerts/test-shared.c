@@ -918,6 +918,39 @@ static void test_a_restored_outage_is_named_once(void) {
         repair_and_end();
 }
 
+/* It ends an incident only if it gets the same labels, and one of these is the key. */
+static unsigned n_firing_in_alertmanager(void) {
+        g_autoptr(GHashTable) firing = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+
+        FOREACH (const Message, mail, cluster.mails) {
+                const NoticeItem *item = notice_first(mail->notice);
+                g_autofree char *labels = NULL;
+
+                if (!g_str_equal(mail->notice->alert_name, "am") || item->event == NOTICE_UP)
+                        continue;
+                labels = g_strjoin(" ", item->shared ?: item->incident, item->opening->name,
+                                item->opening->tags, NULL);
+                if (item->event == NOTICE_MOVED || item->event == NOTICE_RECOVERED)
+                        g_assert_true(g_hash_table_remove(firing, labels));
+                else
+                        (void) g_hash_table_add(firing, TAKE_PTR(labels));
+        }
+        return g_hash_table_size(firing);
+}
+
+static void test_a_further_failure_fires_in_alertmanager(void) {
+        begin_with_full_disk("{'separate':false}");
+        add_alertmanager();
+        (void) run_server(DISK, 1);
+        change(CHANGE_EDIT, "check", "host", "{'tags':['other']}");
+        (void) run_server(DATABASE "; " DISK, 7);
+        g_assert_cmpuint(n_mails("am", NOTICE_DOWN), ==, 2);
+        g_assert_cmpuint(n_firing_in_alertmanager(), ==, 1);
+        (void) run_server("", 3);
+        g_assert_cmpuint(n_firing_in_alertmanager(), ==, 0);
+        repair_server_and_end();
+}
+
 static void test_alertmanager_is_refreshed(void) {
         begin(1, 1);
         add_alertmanager();
@@ -1321,7 +1354,8 @@ static Notice *next_notice(const Record *first, void *sequence) {
 
 static void add_event(SharedRequests *requests, const Record *record, NoticeEvent event) {
         const SharedRequest *request = shared_requests_find(requests, &(Due){ event, record });
-        NoticeItem *item = items_moved(record->object, /* check= */ NULL, request->notice);
+        NoticeItem *item =
+                        items_moved(record->object, /* check= */ NULL, &(IncidentAlert){}, request->notice);
 
         item->event = event;
         g_ptr_array_add(request->notice->items, item);
@@ -1549,6 +1583,8 @@ int main(int argc, char **argv) {
                         test_a_change_names_what_stays_open);
         g_test_add_func("/alerts/shared/a-restored-outage-is-named-once",
                         test_a_restored_outage_is_named_once);
+        g_test_add_func("/alerts/shared/a-further-failure-fires-in-alertmanager",
+                        test_a_further_failure_fires_in_alertmanager);
         g_test_add_func("/alerts/shared/alertmanager-is-refreshed", test_alertmanager_is_refreshed);
         return g_test_run();
 }

@@ -686,6 +686,42 @@ static void test_times_of_many_checks(Fixture *f, const void *data) {
         assert_times(f, "check-1", (ResponseRange){}, "0:1,5,5,5 ");
 }
 
+/* The bits of a sum say which probes it has. */
+static void assert_sum(Fixture *f, usec_t from_hour, usec_t to_hour, usec_t expected) {
+        char *ids[] = { (char *) "unknown", (char *) "web", (char *) "db", NULL };
+        ResponseTime totals[3] = {};
+
+        g_assert_cmpint(response_table_sum(f->db, ids, START_USEC + from_hour * USEC_PER_HOUR,
+                                        START_USEC + to_hour * USEC_PER_HOUR, totals),
+                        ==, 0);
+        g_assert_cmpuint(totals[0].count, ==, 0);
+        g_assert_cmpuint(totals[1].sum, ==, expected);
+        g_assert_cmpuint(totals[2].sum, ==, 1000 * expected);
+        g_assert_cmpuint(totals[1].count, ==, (unsigned) __builtin_popcountll(expected));
+}
+
+static void test_times_of_a_report(Fixture *f, const void *data) {
+        static const usec_t hours[] = { 22, 23, 24, 47, 48, 49 };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(hours); i++) {
+                probe(f, "web", hours[i] * USEC_PER_HOUR, 1U << i);
+                probe(f, "db", hours[i] * USEC_PER_HOUR, 1000U << i);
+                if (hours[i] < 49)
+                        save_all(f);
+        }
+        assert_sum(f, 0, 72, 0b111111);
+        assert_sum(f, 23, 49, 0b011110);
+        assert_sum(f, 24, 48, 0b001100);
+        assert_sum(f, 25, 47, 0);
+        assert_sum(f, 47, 50, 0b111000);
+
+        /* Without its hours, a day counts only as a whole. */
+        save_all(f);
+        g_assert_cmpint(schema_execute(f->db->sql, "DELETE FROM period WHERE length = 3600000000"), ==, 0);
+        assert_sum(f, 23, 49, 0b001100);
+        assert_sum(f, 0, 72, 0b111111);
+}
+
 static void test_times_survive_a_failed_save(Fixture *f, const void *data) {
         probe(f, "web", 0, 5);
         g_assert_cmpint(schema_execute(f->db->sql, "PRAGMA query_only = ON"), ==, 0);
@@ -785,6 +821,7 @@ int main(int argc, char **argv) {
                 { "/archive/damage/foreign-file", test_foreign_file },
                 { "/archive/times/merge", test_times_merge },
                 { "/archive/times/many-checks", test_times_of_many_checks },
+                { "/archive/times/report", test_times_of_a_report },
                 { "/archive/times/failed-save", test_times_survive_a_failed_save },
                 { "/archive/times/repair", test_times_survive_a_repair },
                 { "/archive/notes/unstored", test_unstored_notes },

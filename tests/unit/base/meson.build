@@ -4,6 +4,7 @@ unit_tests += [
         ['base-host-scope', files('test-host-scope.c'), pure_dep],
         ['base-list', files('test-list.c'), pure_dep],
         ['base-recurrence', files('test-recurrence.c'), pure_dep],
+        ['base-turns', files('test-turns.c'), pure_dep],
         ['base-strtab', files('test-strtab.c'), pure_dep],
         ['base-timestamp', files('test-timestamp.c'), pure_dep],
         ['base-token-guess', files('test-token-guess.c'), pure_dep],

@@ -114,7 +114,8 @@ class Server(contextlib.ExitStack):
     def waiting(self, pattern="{}-*"):
         """The files of the results that no node has taken."""
         queue = hashlib.md5(f"{self.urls} {PATH[1:]}".encode()).hexdigest()[:16]
-        folders = "/run/quptime-beat/results", *(f"{top}/quptime-beat-{os.getuid()}" for top in ("/tmp", "/dev/shm"))
+        folders = [f"{top}/quptime-beat/results" for top in ("/var/lib", "/run")]
+        folders += [f"{top}/quptime-beat-{os.getuid()}" for top in ("/var/tmp", "/tmp", "/dev/shm")]
         return sorted(file for folder in folders if os.access(folder, os.W_OK)
                       for file in pathlib.Path(folder).glob(pattern.format(queue)))
 

@@ -6,6 +6,7 @@ unit_tests += [
         ['cluster-many-checks', files('test-many-checks.c'), pure_dep],
         ['cluster-pages', files('test-pages.c'), pure_dep],
         ['cluster-periods', files('test-periods.c'), pure_dep],
+        ['cluster-proxied-checks', files('test-proxied-checks.c'), pure_dep],
         ['cluster-record', files('test-record.c'), pure_dep],
         ['cluster-references', files('test-references.c'), pure_dep],
         ['cluster-size', files('test-size.c'), pure_dep],

@@ -20,9 +20,19 @@ static void edit_check(Planner *p, const char *name, const char *body) {
 
 /* "GROUP/LABEL " of each check of the page "p" */
 static const char *shown(const Planner *p) {
-        g_autoptr(GArray) checks = page_checks(p->value, value_object(p->value, RECORD_PAGE, "p"), NULL);
+        const Page *page = value_object(p->value, RECORD_PAGE, "p");
+        _cleanup_(selectors_freep) Selectors *by_tag = checks_by_tag(p->value);
+        g_autoptr(GArray) checks = page_checks(p->value, page, NULL);
+        g_autoptr(GArray) indexed = page_checks_indexed(p->value, by_tag, page, NULL);
         g_autoptr(GString) text = g_string_new(NULL);
 
+        g_assert_cmpuint(indexed->len, ==, checks->len);
+        for (unsigned i = 0; i < checks->len; i++) {
+                const PageCheck *a = &g_array_index(checks, PageCheck, i);
+                const PageCheck *b = &g_array_index(indexed, PageCheck, i);
+
+                g_assert_true(a->check == b->check && a->group == b->group);
+        }
         for (unsigned i = 0; i < checks->len; i++)
                 g_string_append_printf(text, "%s/%s ", g_array_index(checks, PageCheck, i).group ?: "",
                                 g_array_index(checks, PageCheck, i).label);
@@ -53,12 +63,70 @@ static void test_rules(void) {
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
                 assert_refused(add(&p, cases[i][0]), cases[i][1]);
-        for (unsigned i = 0; i < PAGES_MAX; i++) {
-                g_autofree char *body = g_strdup_printf("{'name':'p%u'}", i);
+}
 
-                assert_done(add(&p, body));
+static void raise_level(Planner *p, uint64_t level) {
+        fixture_put(&p->value, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ level }));
+}
+
+/* fields: JSON that follows the name */
+static void add_pages(Planner *p, unsigned first, unsigned end, const char *fields) {
+        for (unsigned i = first; i < end; i++) {
+                g_autofree char *body = g_strdup_printf("{'name':'p%u'%s}", i, fields);
+
+                assert_done(add(p, body));
         }
-        assert_refused(add(&p, "{'name':'more'}"), "maximum of 16 pages");
+}
+
+static void test_most_pages(void) {
+        _cleanup_(document_freep) Document *document = document_new();
+        g_autofree char *refusal = NULL;
+        PLANNER(p);
+
+        document->pages = object_list_new(&page_type);
+        for (unsigned i = 0; i < 16; i++)
+                g_ptr_array_add(document->pages, page_new());
+        raise_level(&p, LEVEL_2_0);
+        g_assert_null(change_level_refusal(p.value, &document_type, document));
+        g_ptr_array_add(document->pages, page_new());
+        refusal = change_level_refusal(p.value, &document_type, document);
+        g_assert_nonnull(refusal);
+
+        add_pages(&p, 0, 16, "");
+        assert_refused(add(&p, "{'name':'more'}"), "more than 16 pages needs all nodes to be upgraded");
+        assert_done(planner_ask(&p, CHANGE_EDIT_PAGE, "page", "p0", "{'title':'Still editable'}"));
+
+        raise_level(&p, LEVEL_2_1);
+        g_assert_null(change_level_refusal(p.value, &document_type, document));
+        add_pages(&p, 16, PAGES_MAX, "");
+        assert_refused(add(&p, "{'name':'more'}"), "maximum of 256 pages");
+}
+
+static void test_assets_of_all_pages(void) {
+        g_autofree char *css = g_strnfill(PAGE_ASSET_MAX_BYTES, 'a');
+        g_autofree char *fields = g_strdup_printf(",'css':'%s'", css);
+        const unsigned n_fitting = PAGES_ASSETS_MAX_BYTES / PAGE_ASSET_MAX_BYTES;
+        PLANNER(p);
+
+        g_assert_cmpuint(PAGES_ASSETS_MAX_BYTES % PAGE_ASSET_MAX_BYTES, ==, 0);
+        raise_level(&p, LEVEL_2_1);
+        add_pages(&p, 0, n_fitting, fields);
+        assert_refused(add(&p, "{'name':'more','css':'a'}"), "1376257 bytes, but at most 1376256");
+        assert_done(add(&p, "{'name':'more'}"));
+        assert_refused(planner_ask(&p, CHANGE_EDIT_PAGE, "page", "more", "{'css':'a'}"), "of all pages");
+        assert_done(planner_ask(&p, CHANGE_EDIT_PAGE, "page", "p0", "{'css':'a'}"));
+        assert_done(planner_ask(&p, CHANGE_EDIT_PAGE, "page", "more", "{'css':'a'}"));
+}
+
+static void test_combined_tags(void) {
+        PLANNER(p);
+
+        edit_check(&p, "name-0", "{'tags':['shop']}");
+        edit_check(&p, "name-1", "{'tags':['prod','shop']}");
+        edit_check(&p, "name-2", "{'tags':['prod','db']}");
+        assert_done(add(&p,
+                        "{'id':'p','name':'a','tags':['db'],'groups':[{'name':'G','tags':['shop+prod']}]}"));
+        g_assert_cmpstr(shown(&p), ==, "/name-2 G/name-1");
 }
 
 static void test_selection_follows_checks(void) {
@@ -211,6 +279,9 @@ static void test_notes(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/cluster/pages/rules", test_rules);
+        g_test_add_func("/cluster/pages/most-pages", test_most_pages);
+        g_test_add_func("/cluster/pages/assets-of-all-pages", test_assets_of_all_pages);
+        g_test_add_func("/cluster/pages/combined-tags", test_combined_tags);
         g_test_add_func("/cluster/pages/selection-follows-checks", test_selection_follows_checks);
         g_test_add_func("/cluster/pages/most-checks", test_most_checks);
         g_test_add_func("/cluster/pages/tags-give-way-to-names", test_tags_give_way_to_names);

@@ -312,6 +312,35 @@ static void test_url_with_a_lost_id(void) {
         g_assert_null(beat_url_check(p.value, ID, TOKEN));
 }
 
+#define UNREAD "no status page shows a check of window w, so no one reads its announcement"
+
+static void test_unread_announcement(void) {
+        PLANNER(p, 2);
+
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "window", nullptr,
+                                        "{'name':'w','checks':['name-0'],'announce':'New disks'}"),
+                        ==, UNREAD);
+        assert_done(planner_ask(&p, CHANGE_ADD_PAGE, "page", nullptr, "{'name':'a','checks':['name-1']}"));
+        g_assert_cmpstr(said(&p, CHANGE_EDIT, "window", "w", "{'reason':'disks'}"), ==, "");
+        g_assert_cmpstr(said(&p, CHANGE_EDIT, "window", "w", "{'announce':'Larger disks'}"), ==, UNREAD);
+        g_assert_cmpstr(said(&p, CHANGE_EDIT, "window", "w", "{'checks':['name-1']}"), ==, "");
+        g_assert_cmpstr(said(&p, CHANGE_EDIT, "window", "w", "{'checks':['name-0']}"), ==, UNREAD);
+}
+
+static void test_services_of_one_name(void) {
+        PLANNER(p, 2);
+
+        g_assert_cmpstr(said(&p, CHANGE_ADD_PAGE, "page", nullptr,
+                                        "{'name':'a','checks':['name-0'],"
+                                        "'groups':[{'name':'Europe','checks':['name-1']}],'labels':"
+                                        "[{'check':'name-0','label':'API'},{'check':'name-1','label':'API'}]"
+                                        "}"),
+                        ==, "");
+        assert_page_edit(&p, "a", "{'checks':[],'groups':[{'name':'Europe','checks':['name-0','name-1']}]}",
+                        "page a shows several services as \"API\" in Europe");
+        assert_page_edit(&p, "a", "{'title':'Status'}", "");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/side-effects/pages", test_pages);
@@ -331,5 +360,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-effects/alerts", test_alerts);
         g_test_add_func("/side-effects/names-that-are-targets", test_names_that_are_targets);
         g_test_add_func("/side-effects/windows-on-nodes", test_windows_on_nodes);
+        g_test_add_func("/side-effects/unread-announcement", test_unread_announcement);
+        g_test_add_func("/side-effects/services-of-one-name", test_services_of_one_name);
         return g_test_run();
 }

@@ -80,6 +80,7 @@ static Planner begin(void) {
 
         peer->name = g_strdup("alpha");
         fixture_put(&planner.value, RECORD_PEER, peer);
+        fixture_put(&planner.value, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_OWN }));
         by_operator(&planner, CHANGE_ADD, "alert", NULL, "'name':'pager','default':true," SMTP);
         by_operator(&planner, CHANGE_ADD, "alert", NULL, "'name':'chat','tags':['preview']," SMTP);
         by_operator(&planner, CHANGE_ADD, "check", NULL, "'id':'git-id','name':'git'," PREVIEW);
@@ -118,6 +119,67 @@ static void test_put_repeats(void) {
         g_assert_null(value_check(planner.value, "pr-1")->bearer);
         put_check(&planner, "pr-1", "'type':'icmp','target':'192.0.2.7','tags':['preview']");
         assert_answer(&planner, "invalid", "type");
+}
+
+static void test_put_keeps_fields_of_operator(void) {
+        _cleanup_(planner_done) Planner planner = begin();
+        const Check *check;
+
+        put_check(&planner, "pr-1", PREVIEW);
+        by_operator(&planner, CHANGE_EDIT, "check", "pr-1",
+                        "'alert_ids':['pager'],'nodes':['alpha'],'method':'DELETE','bearer':'of-operator'");
+        put_check(&planner, "pr-1", PREVIEW ",'interval':'1m'");
+        assert_answer(&planner, "done", "");
+        check = value_check(planner.value, "pr-1");
+        g_assert_cmpuint(g_strv_length(check->alert_ids), ==, 1);
+        g_assert_cmpuint(g_strv_length(check->nodes), ==, 1);
+        g_assert_cmpstr(check->method, ==, "DELETE");
+        g_assert_null(check->bearer);
+
+        put_check(&planner, "pr-1",
+                        "'type':'http','target':'https://43.preview.example.com/','tags':['preview']");
+        assert_answer(&planner, "forbidden", "target");
+}
+
+/* Otherwise a token could aim the nodes at any address behind that line. */
+static void test_path_pins_target(void) {
+        _cleanup_(planner_done) Planner planner = begin();
+
+        put_check(&planner, "pr-2", PREVIEW);
+        put_check(&planner, "pr-1", PREVIEW ",'via':'pr-2'");
+        assert_answer(&planner, "forbidden", "via");
+
+        put_check(&planner, "pr-1", PREVIEW);
+        by_operator(&planner, CHANGE_EDIT, "check", "pr-1", "'via':'pr-2'");
+        put_check(&planner, "pr-1",
+                        "'type':'http','target':'https://43.preview.example.com/','tags':['preview']");
+        assert_answer(&planner, "forbidden", "target");
+}
+
+static bool is_disabled_after_put(Planner *planner) {
+        put_check(planner, "pr-1", PREVIEW);
+        assert_answer(planner, "done", "");
+        return value_check(planner->value, "pr-1")->disabled;
+}
+
+static void test_who_enables(void) {
+        _cleanup_(planner_done) Planner planner = begin();
+
+        put_check(&planner, "pr-1", PREVIEW ",'disabled':true");
+        by_operator(&planner, CHANGE_EDIT, "check", "pr-1", "'alert_ids':['pager']");
+        g_assert_false(is_disabled_after_put(&planner));
+
+        by_operator(&planner, CHANGE_EDIT, "check", "pr-1", "'disabled':true");
+        g_assert_true(is_disabled_after_put(&planner));
+        put_check(&planner, "pr-1", PREVIEW ",'disabled':true");
+        g_assert_true(is_disabled_after_put(&planner));
+
+        by_operator(&planner, CHANGE_EDIT, "check", "pr-1", "'disabled':false");
+        g_assert_false(is_disabled_after_put(&planner));
+
+        put_check(&planner, "pr-1", PREVIEW ",'disabled':true");
+        by_operator(&planner, CHANGE_EDIT, "check", "pr-1", "'disabled':true");
+        g_assert_true(is_disabled_after_put(&planner));
 }
 
 static void test_refused_checks(void) {
@@ -593,6 +655,35 @@ static void test_acknowledgements(void) {
         }
 }
 
+static void test_window_of_other_scope(void) {
+        _cleanup_(planner_done) Planner planner = begin();
+
+        add_token(&planner, "release", "'owner':'ci','allow':['on-call'],'tags':['prod']");
+        ask(&planner, "release", CHANGE_PUT, "window", "migration", "'checks':['prod'],'duration':'1h'");
+        assert_answer(&planner, "done", "");
+        put_window(&planner, "migration", "'tags':['preview'],'duration':'1h'");
+        g_assert_cmpint(planner.answer->outcome, !=, CHANGE_DONE);
+        ask(&planner, "ci", CHANGE_REMOVE, "window", "migration", "");
+        g_assert_cmpint(planner.answer->outcome, !=, CHANGE_DONE);
+}
+
+static void test_windows_for_people(void) {
+        _cleanup_(planner_done) Planner planner = begin();
+        unsigned n_windows = 0;
+
+        for (unsigned i = 0; i < WINDOWS_MAX; i++) {
+                g_autofree char *token = g_strdup_printf("team%u", i / 16),
+                                *name = g_strdup_printf("job%u", i);
+
+                if (i % 16 == 0)
+                        add_token(&planner, token, "'allow':['on-call'],'tags':['preview']");
+                ask(&planner, token, CHANGE_PUT, "window", name, "'tags':['preview'],'duration':'1h'");
+                n_windows += planner.answer->outcome == CHANGE_DONE;
+        }
+        g_assert_cmpuint(n_windows, ==, WINDOWS_MAX - WINDOWS_RESERVED);
+        by_operator(&planner, CHANGE_ADD, "window", NULL, "'name':'dba','checks':['prod'],'duration':'1h'");
+}
+
 /* ---- the tokens themselves ---- */
 
 static void test_refused_tokens(void) {
@@ -693,6 +784,9 @@ static void test_tag_index(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/tokens/put-repeats", test_put_repeats);
+        g_test_add_func("/tokens/put-keeps-fields-of-operator", test_put_keeps_fields_of_operator);
+        g_test_add_func("/tokens/path-pins-target", test_path_pins_target);
+        g_test_add_func("/tokens/who-enables", test_who_enables);
         g_test_add_func("/tokens/refused-checks", test_refused_checks);
         g_test_add_func("/tokens/targets", test_targets);
         g_test_add_func("/tokens/every-type", test_every_type);
@@ -709,6 +803,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/tokens/refused-windows", test_refused_windows);
         g_test_add_func("/tokens/window-keeps-its-start", test_window_keeps_its_start);
         g_test_add_func("/tokens/acknowledgements", test_acknowledgements);
+        g_test_add_func("/tokens/window-of-other-scope", test_window_of_other_scope);
+        g_test_add_func("/tokens/windows-for-people", test_windows_for_people);
         g_test_add_func("/tokens/refused-tokens", test_refused_tokens);
         g_test_add_func("/tokens/end-of-a-token", test_end_of_a_token);
         g_test_add_func("/tokens/combined-tags", test_combined_tags);

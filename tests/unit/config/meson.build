@@ -2,6 +2,7 @@
 unit_tests += [
         ['config-connection-string', files('test-connection-string.c'), shell_dep],
         ['config-error-text', files('test-error-text.c'), pure_dep],
+        ['config-turns', files('test-turns.c'), pure_dep],
         ['config-warnings', files('test-warnings.c'), pure_dep],
         ['config-form-refusals', files('test-form-refusals.c'), pure_dep],
         ['config-hand-edit', files('test-hand-edit.c'), pure_dep],

@@ -65,6 +65,9 @@ static void test_alerts(void) {
                         "web");
         assert_warnings(WITH("", "}, {id: a2, name: chat, type: command"), "alert chat applies to no check");
         assert_warnings(WITH(", alert_ids: [chat]", "}, {id: a2, name: chat, type: command"), "");
+        assert_warnings(WITH(", alert_ids: [acme], no_default_alerts: true",
+                                        "}, {id: a2, name: acme, type: command, customer: true"),
+                        "no alert applies to 1 check: web");
         assert_warnings("checks: [" WEB "}]\nalerts: []", "no alert applies to 1 check: web");
         assert_warnings("checks: [" WEB "}]", ""); /* the alerts may be in another file */
         assert_warnings_at("checks: [" WEB "}]\nalerts: []",
@@ -224,6 +227,8 @@ static void test_checks(void) {
                                                           "a job is late when its deadline passes");
         assert_warnings(WITH(", depends_on: [db]}, {id: c2, name: db, type: tcp, disabled: true", ""),
                         "check web depends on check db, which is disabled");
+        assert_warnings(WITH(", via: line}, {id: c2, name: line, type: tcp, disabled: true", ""),
+                        "check web depends on check line, which is disabled");
 }
 
 static void test_only_a_new_schedule_is_refused(void) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "../../inside.h"
+#include "base/secret.h"
 #include "config/yaml.h"
 #include "core/state.h"
 #include "wire/codec.h"
@@ -16,6 +17,7 @@
 
 Cluster cluster;
 ClusterOptions cluster_options;
+usec_t cluster_election = ELECTION_QUIET;
 
 Instant cluster_now(void) {
         return (Instant){ cluster.now, 1800000000 * SEC + cluster_options.wall_offset + cluster.now };
@@ -255,7 +257,7 @@ void host_start(unsigned i) {
         ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
         Host *host = &cluster.hosts[i];
 
-        timing.election_default = 4 * SEC;
+        timing.election_default = cluster_election;
         timing.heartbeat = 2 * SEC;
         host->disk.vote = (char *) "";
         host->disk.accepted = host->disk.committed;
@@ -421,6 +423,14 @@ void cluster_store(RecordKind kind, void *object_consumed) {
         change->id = g_strdup_printf("%" G_GUINT64_FORMAT, cluster.now);
         core_submit(taking_core(), cluster_now(), change, cluster.now + 2 * SEC);
         assert_done(await_answer());
+}
+
+void cluster_add_token(const char *name, const char *members) {
+        _cleanup_(secret_freep) char *key = beat_key_encode(&(BeatKeyNumbers){ .secret = { 1 } });
+        g_autofree char *grant = g_strdup_printf(
+                        "{'id':'%s','beat_key':'%s','request':{'name':'%s',%s}}", name, key, name, members);
+
+        assert_done(cluster_change(CHANGE_ADD_TOKEN, /* object_kind= */ NULL, /* target= */ NULL, grant));
 }
 
 char *cluster_yaml(void) {

@@ -55,6 +55,12 @@ typedef struct ClusterOptions {
 } ClusterOptions;
 extern ClusterOptions cluster_options;
 
+/* The election timeout, unless the options have a timing. With the quiet one, the pings travel with the
+ * heartbeats, so an hour costs half as much. The quick one is for tests that time a failover. */
+#define ELECTION_QUIET (6 * SEC)
+#define ELECTION_QUICK (4 * SEC)
+extern usec_t cluster_election;
+
 void cluster_begin(unsigned n);
 void cluster_begin_before_upgrade(unsigned n); /* at LEVEL_MIN, and these hosts run the last release */
 void cluster_begin_at_level(unsigned n, uint64_t level); /* likewise, unless it is LEVEL_OWN */
@@ -69,6 +75,8 @@ CheckState cluster_state(const char *check);
 /* body: JSON with single quotes */
 ChangeOutcome cluster_change(ChangeKind kind, const char *object_kind, const char *target, const char *body);
 void cluster_store(RecordKind kind, void *object_consumed); /* a record that is not configuration */
+/* Its ID is its name, which is also its owner. members: further ones of the request, with single quotes */
+void cluster_add_token(const char *name, const char *members);
 char *cluster_yaml(void);
 ChangeOutcome cluster_edit(const char *find, const char *replace); /* in cluster.yaml */
 /* The same edit, as "quctl config apply" sends it. */

@@ -198,6 +198,7 @@ static void test_second_cluster_is_reset(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        cluster_election = ELECTION_QUICK;
         g_test_add_func("/core/rejection/two-clusters", test_two_clusters);
         g_test_add_func("/core/rejection/locked-out", test_locked_out);
         g_test_add_func("/core/rejection/locked-out-without-a-quorum", test_locked_out_without_a_quorum);

@@ -351,6 +351,21 @@ static void test_edit_repairs_nothing(void) {
         }
 }
 
+static void test_disabling_repairs_nothing(void) {
+        begin_on_all(3, SERVICE);
+        sights[1] = refused;
+        assert_mails(MINUTE, "DOWN nas");
+        edit("{'disabled':true}");
+        cluster_play(15 * MINUTE);
+        restart_all(3);
+        cluster_play(MINUTE);
+        edit("{'disabled':false}");
+        assert_mails(MINUTE, "DOWN nas");
+        sights[1] = at_home;
+        assert_mails(15 * MINUTE, "RECOVERED nas");
+        cluster_end();
+}
+
 static void test_window_repairs_nothing(void) {
         begin_on_all(3, DISK);
         sights[1] = refused;
@@ -436,6 +451,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/each-host/node-votes-from-the-end-of-its-window",
                         test_node_votes_from_the_end_of_its_window);
         g_test_add_func("/each-host/edit-repairs-nothing", test_edit_repairs_nothing);
+        g_test_add_func("/each-host/disabling-repairs-nothing", test_disabling_repairs_nothing);
         g_test_add_func("/each-host/window-repairs-nothing", test_window_repairs_nothing);
         g_test_add_func("/each-host/one-unstable-host", test_one_unstable_host);
         g_test_add_func("/each-host/one-old-certificate", test_one_old_certificate);

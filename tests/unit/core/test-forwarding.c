@@ -125,6 +125,23 @@ static void test_transfer(const void *is_refused) {
         end();
 }
 
+/* A tunnel holds the follower's bytes back, and passes them on when its user has long been answered. */
+static void test_late(const void *is_relayed) {
+        Host *follower = &cluster.hosts[2];
+
+        begin();
+        follower->is_cut_from[0] = is_relayed;
+        cluster_play(MINUTE);
+        follower->stalled_until = cluster.now + 3 * SEC;
+        cluster.taker = follower;
+        g_assert_cmpint(cluster_change(CHANGE_ADD, "check", NULL,
+                                        "{'name':'web','type':'tcp','target':'h:1'}"),
+                        ==, CHANGE_UNKNOWN_OUTCOME);
+        cluster_play(MINUTE);
+        g_assert_null(value_check(cluster_value(), "web"));
+        end();
+}
+
 /* ---- the words of a refusal ---- */
 
 #define FULL_DISK(node) "Node " node " does not count: its disk is full or failing"
@@ -173,6 +190,8 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/core/forwarding/failover/relayed", "relayed", test_failover);
         g_test_add_data_func("/core/forwarding/transfer/under-way", NULL, test_transfer);
         g_test_add_data_func("/core/forwarding/transfer/refused", "refused", test_transfer);
+        g_test_add_data_func("/core/forwarding/late/direct", NULL, test_late);
+        g_test_add_data_func("/core/forwarding/late/relayed", "relayed", test_late);
         g_test_add_func("/core/forwarding/own-full-disk", test_own_full_disk);
         g_test_add_func("/core/forwarding/other-full-disk", test_other_full_disk);
         return g_test_run();

@@ -474,6 +474,7 @@ static void test_unwatched_points_out_an_open_note(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        cluster_election = ELECTION_QUICK;
         g_test_add_func("/mails/durations/time-up", test_time_up_is_not_counted);
         g_test_add_func("/mails/durations/every-event", test_every_duration_counts_the_time_down);
         g_test_add_func("/mails/gaps/in-an-outage", test_gap_in_an_outage);

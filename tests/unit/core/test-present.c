@@ -211,8 +211,10 @@ static void lose_master_after_a_gap(usec_t lasts) {
 
 /* The length of the break decides whether a new term begins, and which node wins it. */
 static void test_former_master_with_an_unrecorded_gap(void) {
+        cluster_election = ELECTION_QUICK;
         for (usec_t lasts = 2 * SEC; lasts <= 12 * SEC; lasts += SEC)
                 lose_master_after_a_gap(lasts);
+        cluster_election = ELECTION_QUIET;
 }
 
 static void test_after_a_restore(void) {
@@ -238,6 +240,7 @@ static void test_node_from_its_last_contact(const void *data) {
         const char *name = lost == 0 ? "a" : "c";
         Reading reading;
 
+        cluster_election = ELECTION_QUICK;
         begin(3);
         host_stop(lost);
         cluster_play(150 * SEC);
@@ -252,6 +255,7 @@ static void test_node_from_its_last_contact(const void *data) {
         assert_last_mail(lost == 0 ? "RECOVERED a" : "RECOVERED c", /* is_bound= */ false);
         assert_mail_says(cluster.mails->len - 1, "was down for 2 min 3");
         end();
+        cluster_election = ELECTION_QUIET;
 }
 
 static void test_node_that_the_master_has_long_missed(void) {

@@ -1891,17 +1891,25 @@ class Report(Case):
     def test_total_adds_seconds(self):
         self.daemon()
         header, *_, total, _ = self.out("report").splitlines()
-        self.assertEqual(header.split(), "CHECK AVAILABILITY OBSERVED INCIDENTS DOWN LONGEST NOT_OBSERVED MAINTENANCE".split())
-        self.assertEqual(total.split(), ["TOTAL", "99.900%", "50.000%", "1", ">=1s", ">=1s", "16m40s", "0s"])
+        self.assertEqual(header.split(),
+                         "CHECK AVAILABILITY OBSERVED INCIDENTS DOWN LONGEST NOT_OBSERVED MAINTENANCE RESPONSE".split())
+        self.assertEqual(total.split(), ["TOTAL", "99.900%", "50.000%", "1", ">=1s", ">=1s", "16m40s", "0s", "-"])
         self.assertRegex(self.out("report"), r"(?s)home.* \(removed\) .*n1 \(node\) ")
 
     def test_csv_keeps_names_as_text(self):
         self.daemon()
         self.assertEqual(
             self.out("report", "--csv").splitlines()[1:3],
-            ['"\'@home\x1b",a,2,1,0,0,0,0,66.666,100.000,1,1,0,true',
-             '"db ""2""",b,997,0,0,1000,0,0,100.000,49.924,0,0,0,false'],
+            ['"\'@home\x1b",a,2,1,0,0,0,0,66.666,100.000,1,1,0,true,',
+             '"db ""2""",b,997,0,0,1000,0,0,100.000,49.924,0,0,0,false,'],
         )
+
+    def test_asks_again_without_the_means(self):
+        """A daemon of 2.0.0 refuses that key of the filter."""
+        self.daemon("--fail=GetReport=org.quptime1.Error.Invalid=unknown field")
+        self.assertIn("unknown field", self.error("report", status=1))
+        asked = ["means" in json.dumps(call) for call in self.calls() if call["member"] == "GetReport"]
+        self.assertEqual(asked, [True, False])
 
     def test_month_in_a_zone(self):
         self.daemon()

@@ -665,6 +665,28 @@ static void test_all_alerts_together_have_a_limit(void) {
         finish();
 }
 
+/* Their servers may all hang. */
+static void test_customers_leave_half_of_the_slots(void) {
+        g_autoptr(GPtrArray) effects = NULL;
+        const Notice *first;
+
+        start();
+        flip(CHECK, CHECK_UP);
+        for (unsigned i = 0; i < 50; i++) {
+                g_autofree char *id = g_strdup_printf("alert-%02u", i);
+                Alert *alert = fixture_discord(id, true);
+
+                alert->customer = i < 49;
+                fixture_put(&value, RECORD_ALERT, alert);
+        }
+        flip(CHECK, CHECK_DOWN);
+        effects = outbox_take_effects(outbox, UINT_MAX);
+        g_assert_cmpuint(effects->len, ==, 1 + DELIVERIES_AT_ONCE / 2);
+        first = value_object(value, RECORD_NOTICE, ((const OutboxEffect *) effects->pdata[0])->notice_id);
+        g_assert_cmpstr(first->alert_id, ==, "alert-49");
+        finish();
+}
+
 static void test_what_is_owed_no_longer_is_cancelled(void) {
         Value *after;
 
@@ -1148,6 +1170,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/delivery/outbox/limit-per-alert", test_one_alert_has_so_many_attempts_in_flight);
         g_test_add_func("/delivery/outbox/oldest-first", test_the_oldest_goes_first);
         g_test_add_func("/delivery/outbox/limit-in-all", test_all_alerts_together_have_a_limit);
+        g_test_add_func("/delivery/outbox/customers-leave-half", test_customers_leave_half_of_the_slots);
         g_test_add_func("/delivery/outbox/owed-no-longer", test_what_is_owed_no_longer_is_cancelled);
         g_test_add_func("/delivery/outbox/relay-of-moods", test_a_relay_of_moods);
         g_test_add_func("/delivery/outbox/stream", test_a_stream);

@@ -711,7 +711,9 @@ static void expect_with_oauth(Fixture *f, Check check, const char *token_path, c
 }
 
 #define NO_LOGIN(status) "cannot log in: status " #status " from four.test"
-#define TOO_NEW(status) "status " #status " for a new OAuth token, which may not be valid yet"
+#define SHARED(status) \
+        "another login may have ended this session: status " status \
+        "; name one node in --nodes if the account has only one session"
 
 static void turn_for(Fixture *f, usec_t usec) {
         usec_t limit = now_boottime() + usec;
@@ -741,31 +743,33 @@ static void test_oauth(void) {
         expect_with_oauth(&f, check, "token/3600/0", "to//bearer/t2", OBSERVATION_OK, "");
         expect_with_oauth(
                         &f, check, "token/3600/0", "status/404", OBSERVATION_FAILED, "status 404 Not Found");
-        expect_path(&f, "n-tokens/2", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/3", OBSERVATION_OK, "");
 
-        /* A token that was accepted is replaced, but a new one is kept. */
+        /* A login has just cured a refusal, so the client may be shared, and each refusal gets a login. */
         expect_with_oauth(&f, check, "token/3600/0", "bearer/t3", OBSERVATION_OK, "");
-        expect_with_oauth(&f, check, "token/3600/0", "status/403", OBSERVATION_ABSTAINED, TOO_NEW(403));
-        expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_ABSTAINED, TOO_NEW(401));
-        expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "status/403", OBSERVATION_ABSTAINED,
+                        SHARED("403 Forbidden"));
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_ABSTAINED,
+                        SHARED("401 Unauthorized"));
+        expect_path(&f, "n-tokens/5", OBSERVATION_OK, "");
 
-        /* no token for the 401 of another server, or for an expected one */
+        /* A redirect to a new place is worth one token. A 401 from there is not, nor is an expected one. */
         expect_with_oauth(&f, check, "token/3600/0", away, OBSERVATION_OK, passed);
         expect_with_oauth(&f, check, "token/3600/0", locked, OBSERVATION_ABSTAINED, withheld);
         check.expect_status = (char *) "401";
         expect_with_oauth(&f, check, "token/3600/0", "bearer/none", OBSERVATION_OK, "");
-        expect_path(&f, "n-tokens/4", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/6", OBSERVATION_OK, "");
 
         /* the kept token is not for a check with another secret */
         check = make_check(CHECK_HTTP, NULL);
         check.oauth_secret = (char *) "another";
         check.all_addresses = true;
-        expect_with_oauth(&f, check, "token/3600/0", "bearer/t5", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t7", OBSERVATION_OK, "");
 
         /* nor for one with other parameters */
         check.oauth_params = (char *[]){ (char *) "audience=a", NULL };
-        expect_with_oauth(&f, check, "token/3600/0", "bearer/t6", OBSERVATION_OK, "");
-        expect_path(&f, "n-tokens/6", OBSERVATION_OK, "");
+        expect_with_oauth(&f, check, "token/3600/0", "bearer/t8", OBSERVATION_OK, "");
+        expect_path(&f, "n-tokens/8", OBSERVATION_OK, "");
         fixture_close(&f);
 }
 
@@ -782,6 +786,8 @@ static void test_refused_token(void) {
         fixture_open(&f, &options);
         first = observe(&f, &check);
         g_assert_cmpint(first->result, ==, OBSERVATION_ABSTAINED);
+        g_assert_cmpstr(first->detail, ==,
+                        "127.0.0.1: status 401 for a new OAuth token, which may not be valid yet");
         g_assert_cmpuint(first->look_again_usec, >, 0);
         turn_for(&f, usec_sub(first->look_again_usec, now_boottime()));
         expect(&f, &check, OBSERVATION_FAILED, "127.0.0.1: status 401 Unauthorized");
@@ -810,9 +816,11 @@ static void test_wrong_answer_to_a_token(void) {
 }
 
 static void test_pause_of_token_server(void) {
+        g_autofree char *issuer = oauth_url("last-token/3600");
         Check check = make_check(CHECK_HTTP, NULL);
         Fixture f;
 
+        check.oauth_url = issuer;
         fixture_open(&f, &options);
         expect_path(&f, "no-tokens", OBSERVATION_OK, "");
         expect_with_oauth(&f, check, "last-token/3600", "ok", OBSERVATION_OK, "");

@@ -20,6 +20,7 @@ typedef struct Sample {
         uint64_t down, blind;
         int64_t start; /* seconds after Monday began */
         uint64_t outages;
+        usec_t mean;
         const char *cause;
         DigestClass counts_as;
         bool is_open, was_told, is_removed, is_left_out;
@@ -36,6 +37,7 @@ static void add_check(Digest *digest, Sample sample) {
         row->seconds.of[TIME_DOWN] = sample.down;
         row->seconds.of[TIME_BLIND] = sample.blind;
         row->incidents = sample.down > 0;
+        row->mean_response = sample.mean;
         row->removed = sample.is_removed;
         row->availability = seconds_availability(&row->seconds);
         row->coverage = seconds_coverage(&row->seconds);
@@ -220,6 +222,82 @@ static void test_many_checks_stay_short(void) {
         g_assert_nonnull(strstr(chat, "\nand 996 more\n\nServers and jobs:\n• backup: "));
 }
 
+static char *customer_text_of(const Digest *digest, size_t max_bytes) {
+        g_autoptr(GTimeZone) zone = zone_from_name("UTC");
+        _cleanup_(report_text_freep) ReportText *text = digest_to_customer_text(digest, zone, max_bytes);
+
+        g_assert_cmpuint(strlen(text->body), <=, max_bytes);
+        return g_strdup(text->body);
+}
+
+static void test_customer_gets_each_check(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+        g_autofree char *text = NULL;
+
+        add_check(digest, (Sample){ "blog", .blind = 59, .mean = 400 });
+        add_check(digest, (Sample){ "shop", .down = 302, .mean = 182700 });
+        add_check(digest, (Sample){ "other", .down = 302, .is_left_out = true });
+        add_check(digest, (Sample){ "alpha", .counts_as = DIGEST_NODE });
+        add_check(digest, (Sample){ "nas", .blind = 3600, .mean = 31000 });
+        add_check(digest, (Sample){ "printer", .blind = WEEK_SECONDS });
+        add_check(digest, (Sample){ "backup", .counts_as = DIGEST_JOB });
+        digest_finish(digest);
+        text = customer_text_of(digest, REPORT_TEXT_MAX_BYTES);
+        g_assert_cmpstr(text, ==,
+                        "From 2026-05-11 to 2026-05-17 (UTC), 4 checks had 1 incident and an availability "
+                        "of 99.983%, with 74.848% of the time observed.\n"
+                        "1 job had no incident.\n"
+                        "The availability leaves out servers and jobs.\n\n"
+                        "• shop: 99.950% available, 1 incident, down 5 min 2 s, 182 ms on average\n"
+                        "• printer: not observed\n"
+                        "• nas: 100.000% available, no incident, not observed 1 h, 31 ms on average\n"
+                        "• backup: 100.000% available, no incident\n"
+                        "• blog: 100.000% available, no incident, under 1 ms on average\n\n"
+                        "The availability counts only observed time outside maintenance.");
+}
+
+/* The totals must not lose the downtime of a check that a file has renamed. */
+static void test_customer_reads_only_own_removed_names(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+        g_autofree char *text = NULL;
+
+        add_check(digest, (Sample){ "own", .down = 300, .was_told = true, .is_removed = true });
+        add_check(digest, (Sample){ "secret-a", .down = 200, .is_removed = true });
+        add_check(digest, (Sample){ "secret-b", .down = 100, .was_told = true, .is_removed = true,
+                                          .is_left_out = true });
+        digest_finish(digest);
+        text = customer_text_of(digest, REPORT_TEXT_MAX_BYTES);
+        g_assert_nonnull(strstr(text, "3 checks had"));
+        g_assert_nonnull(strstr(text, "• own (removed): 99.950% available"));
+        g_assert_nonnull(strstr(text, "• a removed check: 99.966% available"));
+        g_assert_null(strstr(text, "secret"));
+}
+
+static void test_customer_learns_of_a_cut_list(void) {
+        static const size_t limits[] = { 250, 500, 1750, 1751, 4000, REPORT_TEXT_MAX_BYTES };
+        const unsigned n_checks = 2000, n_failed = 100;
+        _cleanup_(digest_freep) Digest *digest = week();
+
+        for (unsigned i = 0; i < n_checks; i++) {
+                g_autofree char *name = g_strdup_printf("site-%u", i);
+
+                add_check(digest, (Sample){ name, .down = i < n_failed ? i + 1 : 0, .mean = 182000 });
+        }
+        digest_finish(digest);
+        for (size_t i = 0; i < G_N_ELEMENTS(limits); i++) {
+                g_autofree char *text = customer_text_of(digest, limits[i]), *ending = NULL;
+                g_auto(GStrv) parts = g_strsplit(text, "•", -1);
+                const unsigned n_shown = g_strv_length(parts) - 1;
+
+                ending = g_strdup_printf("no room for %u more checks, %u with an incident.",
+                                n_checks - n_shown, n_failed - MIN(n_shown, n_failed));
+                g_assert_nonnull(strstr(text, ending));
+                g_assert_nonnull(strstr(text, "2000 checks had"));
+                g_assert_true(n_shown == 0 || g_str_has_prefix(parts[1], " site-99: "));
+                g_assert_true(limits[i] < REPORT_TEXT_MAX_BYTES || n_shown > 400);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/reports/digest/beats-are-counted-apart", test_beats_are_counted_apart);
@@ -230,5 +308,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/reports/digest/unobserved-time-is-not-up", test_unobserved_time_is_not_up);
         g_test_add_func("/reports/digest/many-checks-stay-short", test_many_checks_stay_short);
         g_test_add_func("/reports/digest/each-server-has-its-cause", test_each_server_has_its_cause);
+        g_test_add_func("/reports/digest/customer-gets-each-check", test_customer_gets_each_check);
+        g_test_add_func("/reports/digest/customer-reads-only-own-removed-names",
+                        test_customer_reads_only_own_removed_names);
+        g_test_add_func("/reports/digest/customer-learns-of-a-cut-list", test_customer_learns_of_a_cut_list);
         return g_test_run();
 }

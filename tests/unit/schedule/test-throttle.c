@@ -154,6 +154,41 @@ static void test_other_servers_do_not_wait(void) {
         end();
 }
 
+static void put_through(unsigned i, const char *target, const char *proxy) {
+        Check *check = fixture_check(i, 30 * SEC);
+
+        check->type = CHECK_TCP;
+        g_free(check->target);
+        check->target = g_strdup(target);
+        check->proxy = g_strdup(proxy);
+        fixture_put(&node.value, RECORD_CHECK, check);
+        throttle_configure(node.throttle, node.value);
+}
+
+/* Each probe reports the address of its proxy, which is the same for all offices. */
+static void test_offices_with_equal_addresses(void) {
+        begin();
+        put_through(0, "192.168.1.20:9100", "socks5://127.0.0.1:1081");
+        put_through(1, "192.168.1.21:9100", "socks5://127.0.0.1:1081");
+        put_through(2, "192.168.1.20:9100", "socks5://127.0.0.1:1082");
+        put_through(3, "printer.lan:9100", "socks5://127.0.0.1:1082");
+        put_through(4, "127.0.0.1:9100", "none");
+        for (unsigned i = 0; i < 2; i++) {
+                add(0, 5, /* round= */ 0);
+                g_assert_cmpuint(run("127.0.0.1").length, ==, 0);
+        }
+
+        put_through(5, "192.168.1.20:9100", "socks5://127.0.0.1:1081");
+        put_through(6, "other.lan:9100", "socks5://127.0.0.1:1082");
+        add(0, 1, /* round= */ 0);
+        add(5, 1, /* round= */ 0);
+        g_assert_cmpuint(run("127.0.0.1").length, ==, 200 * MSEC);
+        add(3, 1, /* round= */ 0);
+        add(6, 1, /* round= */ 0);
+        g_assert_cmpuint(run("127.0.0.1").length, ==, 200 * MSEC);
+        end();
+}
+
 static void test_names_of_one_address(void) {
         begin();
         put(0, 20, "https://#.example.com/", 30 * SEC);
@@ -247,6 +282,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/throttle/distance-shrinks", test_distance_shrinks);
         g_test_add_func("/throttle/other-servers-do-not-wait", test_other_servers_do_not_wait);
         g_test_add_func("/throttle/names-of-one-address", test_names_of_one_address);
+        g_test_add_func("/throttle/offices-with-equal-addresses", test_offices_with_equal_addresses);
         g_test_add_func("/throttle/known-names-wait-for-new-ones", test_known_names_wait_for_new_ones);
         g_test_add_func("/throttle/name-with-several-addresses", test_name_with_several_addresses);
         g_test_add_func("/throttle/requests-share-a-probe", test_requests_share_a_probe);

@@ -408,6 +408,21 @@ static void test_connections_occupied(void) {
         fixture_close(&f);
 }
 
+static void test_connections_of_customers(void) {
+        Alert provider = make_alert("127.0.0.1", "plain"), customer = provider;
+        Sent hanging[2 * MAIL_CONNECTIONS_MAX] = {};
+        Message message = make_message();
+        Fixture f;
+
+        customer.customer = true;
+        fixture_open(&f);
+        for (size_t i = 0; i < G_N_ELEMENTS(hanging); i++)
+                sent_start(&f, &customer, "hang@four.test", &message, hanging + i);
+        expect_message(&f, &provider, "ops@four.test", ATTEMPT_DELIVERED, NULL);
+        g_assert_false(hanging[0].done);
+        fixture_close(&f);
+}
+
 /* The lead is lost before the message, or before its end: the relay gets none. */
 static void test_not_allowed(void) {
         Alert alert = make_alert("127.0.0.1", "plain");
@@ -640,6 +655,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/senders/smtp/connections", test_connections);
         g_test_add_func("/senders/smtp/connections-to-a-silent-server", test_connections_to_a_silent_server);
         g_test_add_func("/senders/smtp/connections-occupied", test_connections_occupied);
+        g_test_add_func("/senders/smtp/connections-of-customers", test_connections_of_customers);
         g_test_add_func("/senders/smtp/not-allowed", test_not_allowed);
         g_test_add_func("/senders/smtp/no-goodbye", test_no_goodbye);
         g_test_add_func("/senders/smtp/flood", test_flood);

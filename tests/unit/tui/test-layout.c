@@ -166,6 +166,32 @@ static void test_tabs(void) {
                         "\n");
 }
 
+static void assert_alerts_show(World *world, const char *pattern) {
+        _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(100, 12);
+        g_autofree char *dump = NULL;
+
+        world->layout.tab = TAB_ALERTS;
+        publish(world);
+        layout_draw(&world->layout, canvas, world->dialogs);
+        dump = canvas_dump(canvas);
+        g_assert_cmpstr(g_regex_match_simple(pattern, dump, 0, 0) ? pattern : dump, ==, pattern);
+}
+
+static void test_periods_of_an_alert(void) {
+        _cleanup_(world_done) World world = {};
+        AlertPeriod *period =
+                        alert_period_copy(&(AlertPeriod){ NOW + USEC_PER_HOUR, NOW + 7 * USEC_PER_DAY });
+        AlertInfo *alert;
+
+        world_init(&world);
+        alert = world.alerts->pdata[0];
+        alert->periods = object_list_new(&alert_period_type);
+        g_ptr_array_add(alert->periods, period);
+        assert_alerts_show(&world, "discord +yes +from \\d\\d:\\d\\d +body");
+        period->active = alert->alert.customer = true;
+        assert_alerts_show(&world, "discord \\(customer\\) +yes +until [\\d-]{10} \\d\\d:\\d\\d +body");
+}
+
 static void assert_tab_line(World *world, unsigned width, const char *expected) {
         _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(width, 8);
         g_autofree char *dump = NULL;
@@ -500,6 +526,7 @@ int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/layout/tabs", test_tabs);
         g_test_add_func("/layout/tab-line", test_tab_line);
+        g_test_add_func("/layout/periods-of-an-alert", test_periods_of_an_alert);
         g_test_add_func("/layout/footer", test_footer);
         g_test_add_func("/layout/small", test_small);
         g_test_add_func("/layout/wide", test_wide);

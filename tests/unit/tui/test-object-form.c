@@ -241,7 +241,8 @@ static void test_add_alert(void) {
         assert_validated(form, &alert_type, "smtp", NULL, NULL, NULL);
         assert_sent(form, &alert_type, true,
                         "name:oncall,default:false,smtp_host:mail.example.com,smtp_from:q@example.com,"
-                        "smtp_to:[a@example.com,b@example.com],smtp_starttls:true,smtp_implicit_tls:false");
+                        "smtp_to:[a@example.com,b@example.com],smtp_starttls:true,smtp_implicit_tls:false,"
+                        "customer:false");
 }
 
 /* A secret is kept, replaced, removed, or named, and never more than one of these. */

@@ -323,6 +323,7 @@ static void test_stale_as_long_as_unprobed(void) {
 
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
+        cluster_election = ELECTION_QUICK;
         g_test_add_func("/knowledge/rounds-and-failover", test_rounds_and_failover);
         g_test_add_func("/knowledge/silent-master", test_silent_master);
         g_test_add_func("/knowledge/hanging-disk", test_hanging_disk);

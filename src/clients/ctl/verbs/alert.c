@@ -4,7 +4,7 @@
 
 #include "base/boolean.h"
 #include "base/text.h"
-#include "ctl/alert-change.h"
+#include "ctl/careful-change.h"
 #include "ctl/alert-view.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
@@ -66,6 +66,10 @@ static char *alert_settings_text(const Alert *alert) {
                 g_string_append_printf(text, "after %s; ", after);
         if (text_is_set(alert->hours))
                 g_string_append_printf(text, "hours %s for %s; ", alert->hours, length);
+        if (text_is_set(alert->turn))
+                g_string_append_printf(text, "turn %s; ", alert->turn);
+        if (alert->customer)
+                g_string_append(text, "customer; ");
         if (alert->report != REPORT_OFF)
                 g_string_append_printf(text, "%s report; ", report_period_to_string(alert->report));
         if (text_is_set(alert->time_zone))
@@ -150,7 +154,7 @@ const Verb verb_alert_edit = {
         .type = &alert_type,
         .method = "EditAlert",
         .done = "updated",
-        .run = alert_change_edit,
+        .run = careful_edit,
 };
 
 static const Flag remove_flags[] = { ALERT_CHANGE_FLAGS, {} };
@@ -163,7 +167,7 @@ const Verb verb_alert_remove = {
         .method = "RemoveAlert",
         .done = "removed",
         .flags = remove_flags,
-        .run = alert_change_remove,
+        .run = careful_remove,
 };
 
 /* The alert may have been removed meanwhile. Then there is no advice. */

@@ -214,7 +214,7 @@ static void print_json(const Context *context, const CheckInfo *check, const Pas
         g_string_truncate(json, json->len - strlen("}"));
         append_name(json, "report");
         if (past->report)
-                report_row_append_json(json, past->report, /* with_bars= */ false);
+                report_row_append_json(json, past->report, REPORT_PLAIN);
         else
                 g_string_append(json, "null");
         append_times(json, "response_hours", past->hours);

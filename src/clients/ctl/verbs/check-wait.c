@@ -2,12 +2,12 @@
 
 /* quctl check wait: the gate of a deployment. The daemon does the waiting. */
 
-#include "api/wait.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
 #include "ctl/id-prefix.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
+#include "model/wait.h"
 
 #define DEFAULT_TIMEOUT "5m"
 #define ANSWER_SLACK_USEC (30 * USEC_PER_SEC)

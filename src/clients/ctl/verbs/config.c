@@ -126,7 +126,7 @@ typedef struct Proposal {
         char *text;
         Draft draft;
         GPtrArray *differences;
-        bool strands_incidents;
+        bool has_grave_warning;
 } Proposal;
 
 static void proposal_done(Proposal *proposal) {
@@ -186,7 +186,7 @@ static ExitStatus proposal_plan(Proposal *proposal, Context *context) {
         status = draft_check(context, &proposal->draft, &proposal->differences, &warnings, &error);
         if (status != STATUS_DONE)
                 return draft_fail(status, &proposal->draft, &error);
-        proposal->strands_incidents = warnings_find_stranded(warnings);
+        proposal->has_grave_warning = warnings_find_grave(warnings);
         if (is_first)
                 warnings_show(warnings, proposal->draft.label);
         return STATUS_DONE;
@@ -297,7 +297,7 @@ static ExitStatus confirm(const Context *context, const Proposal *proposal) {
         const Draft *draft = &proposal->draft;
         g_autofree char *removed = differences_removed(differences), *question = NULL;
 
-        if (!removed && proposal->strands_incidents && ask_is_welcome(context))
+        if (!removed && proposal->has_grave_warning && ask_is_welcome(context))
                 return ask_yes("Apply anyway?") ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
         if (!removed || (!ask_possible() && refuse_unasked(differences, draft, removed) == STATUS_DONE))
                 return STATUS_DONE;

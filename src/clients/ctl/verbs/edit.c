@@ -161,10 +161,10 @@ static Next refused(Edit *edit, const Draft *draft, const ClientError *error) {
 /* Returns true to apply the changes. */
 static bool confirm(Edit *edit, const GPtrArray *differences, const GPtrArray *warnings, Next *ret) {
         g_autofree char *removed = differences_removed(differences), *question = NULL;
-        const bool strands_incidents = warnings_find_stranded(warnings) && ask_possible();
+        const bool has_grave_warning = warnings_find_grave(warnings) && ask_possible();
         char letter = '\0';
 
-        if (edit->yes || (!removed && !strands_incidents))
+        if (edit->yes || (!removed && !has_grave_warning))
                 return true;
         if (!edit->context->quiet)
                 differences_propose(edit->context, differences);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/names.h"
 #include "base/zone.h"
 #include "client/history.h"
 #include "ctl/call.h"
@@ -42,6 +43,12 @@ static void add_percent(Table *table, const char *figure, int width) {
         table_add(table, padded);
 }
 
+static void add_mean(Table *table, usec_t mean) {
+        g_autofree char *text = mean > 0 ? text_response_time(mean) : g_strdup("-");
+
+        table_add(table, text);
+}
+
 static void add_row(Table *table, const char *label, const ReportRow *row) {
         g_autofree char *incidents = g_strdup_printf("%*" PRIu64, (int) strlen("INCIDENTS"), row->incidents);
 
@@ -55,6 +62,7 @@ static void add_row(Table *table, const char *label, const ReportRow *row) {
         add_seconds(table, row->seconds.of[TIME_MAINTENANCE]);
         add_seconds(table, row->withdrawn);
         add_seconds(table, row->unstable);
+        add_mean(table, row->mean_response);
 }
 
 static bool has_withdrawn_time(const GPtrArray *rows) {
@@ -74,6 +82,13 @@ static bool has_unstable_time(const GPtrArray *rows) {
 static bool has_maintenance(const GPtrArray *rows) {
         FOREACH (const ReportRow, row, rows)
                 if (row->seconds.of[TIME_MAINTENANCE] > 0)
+                        return true;
+        return false;
+}
+
+static bool has_mean(const GPtrArray *rows) {
+        FOREACH (const ReportRow, row, rows)
+                if (row->mean_response > 0)
                         return true;
         return false;
 }
@@ -166,7 +181,7 @@ static void add_rows_for_people(const Context *context, Table *table, const GPtr
 static void print_table(
                 const Context *context, const GPtrArray *rows, const ReportRange *range, GTimeZone *zone) {
         static const char *const headers[] = { "CHECK", "AVAILABILITY", "OBSERVED", "INCIDENTS", "DOWN",
-                "LONGEST", "NOT_OBSERVED", "MAINTENANCE", "WITHDRAWN", "UNSTABLE" };
+                "LONGEST", "NOT_OBSERVED", "MAINTENANCE", "WITHDRAWN", "UNSTABLE", "RESPONSE" };
         const bool with_withdrawn = has_withdrawn_time(rows);
         const bool with_unstable =
                         output_is_terminal() && has_unstable_time(rows); /* a pipe keeps its columns */
@@ -188,6 +203,8 @@ static void print_table(
                 table_remove_column(table, "UNSTABLE");
         if (is_for_people(context)) {
                 table_remove_column(table, "NOT_OBSERVED"); /* OBSERVED says the same */
+                if (!has_mean(rows))
+                        table_remove_column(table, "RESPONSE");
                 if (!has_maintenance(rows))
                         table_remove_column(table, "MAINTENANCE");
                 else if (with_withdrawn || with_unstable)
@@ -230,7 +247,7 @@ static void print_csv(const Context *context, const GPtrArray *rows) {
 
         if (!context->no_legend)
                 (void) puts("name,id,up,down,maintenance,blind,disabled,absent,availability,coverage,"
-                            "incidents,longest,withdrawn,removed");
+                            "incidents,longest,withdrawn,removed,response_ms");
         FOREACH (const ReportRow, row, rows) {
                 g_string_truncate(line, 0);
                 append_cell(line, row->name ?: "");
@@ -239,8 +256,10 @@ static void print_csv(const Context *context, const GPtrArray *rows) {
                         g_string_append_printf(line, "%" PRIu64 ",", row->seconds.of[i]);
                 append_cell(line, row->availability ?: "");
                 append_cell(line, row->coverage ?: "");
-                g_string_append_printf(line, "%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%s", row->incidents,
+                g_string_append_printf(line, "%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%s,", row->incidents,
                                 row->longest, row->withdrawn, row->removed ? "true" : "false");
+                if (row->mean_response > 0)
+                        report_append_milliseconds(line, row->mean_response);
                 text_print_lines(line->str);
         }
 }
@@ -254,7 +273,8 @@ static void print_json(const Context *context, const GPtrArray *rows, bool with_
         json_write(&output, "[");
         for (unsigned i = 0; i < rows->len; i++) {
                 g_string_assign(json, i > 0 ? "," : "");
-                report_row_append_json(json, rows->pdata[i], with_bars);
+                report_row_append_json(
+                                json, rows->pdata[i], with_bars ? REPORT_WITH_BARS : REPORT_WITH_MEAN);
                 json_write(&output, json->str);
         }
         json_write(&output, "]");
@@ -305,6 +325,19 @@ static ExitStatus send_report(Context *context, const char *alert, const History
         return STATUS_DONE;
 }
 
+/* A daemon at LEVEL_MIN refuses the filter if it asks for the means. */
+static int read_rows(Context *context, HistoryFilter *filter, GPtrArray **ret, ReportRange *ret_range,
+                ClientError *reterr) {
+        const int r = client_read_report(context->client, filter, ret, ret_range, reterr);
+
+        if (r >= 0 || !filter->means || g_strcmp0(reterr->name, BUS_ERROR_INVALID) != 0)
+                return r;
+
+        client_error_done(reterr);
+        filter->means = false;
+        return client_read_report(context->client, filter, ret, ret_range, reterr);
+}
+
 static ExitStatus run_report(Context *context, const Arguments *arguments) {
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
         g_autoptr(GTimeZone) zone = NULL;
@@ -331,7 +364,8 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
         if (alert)
                 return send_report(context, alert, filter);
         filter->unstable = bars != NULL;
-        if (client_read_report(context->client, filter, &rows, &range, &error) < 0)
+        filter->means = !bars; /* the web interface draws many bars, which must not wait for other nodes */
+        if (read_rows(context, filter, &rows, &range, &error) < 0)
                 return error_print(&error);
 
         history_warn(context, filter, &range, zone);
@@ -368,7 +402,8 @@ const Verb verb_report = {
                 "OBSERVED is the share of the time in which its state was known.\n"
                 "Both are rounded down.\n"
                 "Withdrawn outages count as not observed.\n"
-                "UNSTABLE is the time in which the check was up, but failed some of its requests.",
+                "UNSTABLE is the time in which the check was up, but failed some of its requests.\n"
+                "RESPONSE is the mean time of the successful probes of all nodes.",
         .flags = report_flags,
         .run = run_report,
 };

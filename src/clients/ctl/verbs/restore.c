@@ -53,12 +53,14 @@ typedef struct Restore {
         Backup backup;
         Document *saved; /* its configuration */
         Document *current;
+        Answer *tokens;      /* NULL: no pipeline can have deleted an entry of the backup */
         GHashTable *new_ids; /* of the entries that were created again */
         unsigned n_relinked; /* entries that get references back */
 } Restore;
 
 static void restore_done(Restore *restore) {
         backup_done(&restore->backup);
+        (void) answer_free(restore->tokens);
         (void) document_free(restore->saved);
         (void) document_free(restore->current);
         g_hash_table_unref(restore->new_ids);
@@ -121,10 +123,24 @@ static void warn_of_some(const GPtrArray *sentences) {
                 warn("The same applies to %u more.", sentences->len - WARNINGS_SHOWN);
 }
 
+static void leave_out_owned(const Restore *restore, Document *chosen) {
+        g_autoptr(GPtrArray) names = document_drop_owned(chosen, restore->tokens->tokens);
+        g_autoptr(GString) list = g_string_new(NULL);
+
+        if (names->len == 0)
+                return;
+        short_list_append(list, names, WARNINGS_SHOWN);
+        warn("These belong to a pipeline with a token, which may have deleted them, so they are left out: "
+             "%s. To get one back, run its pipeline.",
+                        list->str);
+}
+
 static void choose_missing(Restore *restore, Document *chosen) {
         g_autoptr(GPtrArray) left_out = g_ptr_array_new_with_free_func(g_free);
 
         document_keep_missing(chosen, restore->current, restore->new_ids);
+        if (restore->tokens)
+                leave_out_owned(restore, chosen);
         restore->n_relinked = document_relink(
                         chosen, restore->saved, restore->current, restore->new_ids, left_out);
         for (size_t i = 0; i < document_type.n_fields; i++) {
@@ -226,7 +242,9 @@ static ExitStatus read_documents(Restore *restore) {
         if (status != STATUS_DONE)
                 return status;
         restore->is_own = g_strcmp0(head->cluster_id, node->cluster_id) == 0;
-        return draft_get_document(restore->context, &restore->current);
+        if (restore->is_own && restore->only_missing)
+                status = daemon_call(restore->context, "ListTokens", "{}", &restore->tokens);
+        return status ?: draft_get_document(restore->context, &restore->current);
 }
 
 /* ---- what the history does not get ---- */
