@@ -193,13 +193,13 @@ def test_what_a_page_cannot_hold_is_named() -> None:
         {"slug": "metrics", "title": "é" * 200, "description": "a" * 3000,
          "groups": [("A", ["long"]), ("A", ["tab", "long"]), ("", [20]), ("None", [])]},
         {"slug": "large", "title": "Large", "groups": [("A", many)]},
-        *({"slug": f"p{n}", "title": "P", "groups": [("A", [20])]} for n in range(15))])
+        *({"slug": f"p{n}", "title": "P", "groups": [("A", [20])]} for n in range(255))])
     page = pages["metrics-page"]
     assert {group["name"]: len(group["checks"]) for group in page["groups"]} == {"A": 1, "A (2)": 1, "Services": 1}
-    assert page["title"] == "é" * 128 and "description" not in page and len(pages) == 16
+    assert page["title"] == "é" * 128 and "description" not in page and len(pages) == 256
     assert len(pages["large"]["groups"][0]["checks"]) == 200
     for text in ('loses "site-214" and "site-215"', "only in its first place", "description of the status page was",
-                 '"p14": SKIPPED: a cluster has at most 16', "removes the pages that the cluster has"):
+                 '"p254": SKIPPED: a cluster has at most 256', "removes the pages that the cluster has"):
         assert text in said, (text, said)
 
 

@@ -4,17 +4,19 @@
 Each entry gets a new ID, by which the caller finds it afterwards. The daemon refuses the whole addition if one of its
 names is taken in the meantime."""
 
+import collections
 import itertools
 import pathlib
 import secrets
 import uuid
+from collections.abc import Hashable
 
 from . import files
 from .databases import family_of
 from .exposure import without_secrets
 from .fields import Entry
 from .notices import Rank, quoted
-from .recognition import mark_in_id, new_id, probe_of, recognize, target_of
+from .recognition import MASK, hides_key_of, mark_in_id, new_id, probe_of, recognize, target_of
 from .result import Result
 from .validation import REFERENCES, drop_dangling_references
 
@@ -63,6 +65,8 @@ def why_recognized(monitor: Entry, check: Entry, variables: dict[str, str]) -> s
     """Equal texts share a line, so the usual case names nothing."""
     name = quoted(check["name"])
     wanted, present = (without_secrets(entry.get("target", ""), variables) for entry in (monitor, check))
+    if hides_key_of(check, monitor):
+        return f"this check exists already, as {name}; the key in its URL is hidden here, and was not compared"
     if target_of(monitor) != target_of(check):
         return f"{wanted} was imported earlier; its check {name} now probes {present}"
     if monitor["name"] == check["name"]:
@@ -100,15 +104,38 @@ def rename_taken(result: Result, taken: set[str]) -> None:
                 entry[field] = [new_names.get(name, name) for name in entry[field]]
 
 
+def outline_of(check: Entry) -> str:
+    """No mask changes the scheme and the host, so only checks with the same ones are compared."""
+    return "/".join(target_of(check).split("/")[:3])
+
+
 def note_same_targets(result: Result, existing: Existing) -> None:
     """A check that stands for another monitor of the file is no surprise."""
     paired = set(map(id, result.recognized.values()))
-    targets = {(family_of(check), target_of(check)) for check in existing.entries("checks")
-               if check.get("target") and id(check) not in paired}
+    single = [check for check in existing.entries("checks") if check.get("target") and id(check) not in paired]
+    targets = {(family_of(check), target_of(check)) for check in single}
+    masked = collections.defaultdict(list)
+    for check in single:
+        if MASK in check["target"]:
+            masked[outline_of(check)].append(check)
     for check in result.lists["checks"]:
         if (family_of(check), target_of(check)) in targets:
             with result.about_entry(check):
                 result.note("an existing check has the same target, but expects something else", Rank.LOST)
+        elif alike := next((other for other in masked[outline_of(check)] if hides_key_of(other, check)), None):
+            with result.about_entry(check):
+                result.note(f"the existing check {quoted(alike['name'])} may probe the same; the key in its URL is "
+                            "hidden here", Rank.LOST)
+
+
+def note_doubles(result: Result) -> None:
+    """Both are added, because they may have other alerts or intervals."""
+    first_of: dict[Hashable, Entry] = {}
+    for check in result.lists["checks"]:
+        first = first_of.setdefault(probe_of(check), check)
+        if check.get("target") and first is not check:
+            with result.about_entry(check):
+                result.note(f"the new check {quoted(first['name'])} probes the same", Rank.LOST)
 
 
 def confine_default_alerts(result: Result) -> None:
@@ -155,6 +182,7 @@ def confine(result: Result, existing: Existing) -> None:
         check["id"] = new_id(check)
     rename_taken(result, existing.names("checks", "peers"))
     note_same_targets(result, existing)
+    note_doubles(result)
     confine_windows(result, existing)
     drop_dangling_references(result)
     skip_taken_alerts(result, existing.names("alerts"))

@@ -8,7 +8,7 @@ from .addition import is_imported
 from .fields import Entry
 from .notices import Subject
 from .page_draft import Service
-from .recognition import probe_of
+from .recognition import hides_key_of, probe_of
 from .result import Result
 from .source import Skip
 
@@ -31,7 +31,7 @@ class Namesakes:
             raise Skip("the import skipped the monitor")
 
         if probe_of(existing) != probe_of(check):
-            if not is_imported(existing):
+            if not is_imported(existing) and not hides_key_of(existing, check):
                 raise Skip("the existing check of that name watches something else; if it is the right one, add it to "
                            "the page")
             self.guessed[existing["name"]] = existing

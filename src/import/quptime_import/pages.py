@@ -21,7 +21,7 @@ from .source import Skip
 from .validation import as_line, find_problems, find_quctl
 
 # as in base/limits.h
-PAGES_MAX = 16
+PAGES_MAX = 256
 SERVICES_MAX = 200
 GROUPS_MAX = 64
 TITLE_MAX_BYTES = 256

@@ -7,6 +7,7 @@ depends on the other URLs of the list. So a monitor is an existing check if one 
 1. Both probe the same target, and expect the same of it.
 2. An import has made the check of this monitor, which the check's ID shows. Users rename such checks, and correct them.
 3. Both have the same name and target, and the check expects at least as much. A job has no target, so its name must do.
+   The web interface reads the cluster without its keys. A target with "***" may be anyone's, so it counts only here.
 
 A check stands for only one monitor. So two monitors of one URL stay two checks."""
 
@@ -31,6 +32,7 @@ SETTINGS = """invert method data headers http_server_name server_name database s
 USUAL_STATUSES = ("", "200", "200-299", "200-300,304-306,309-399")
 IMPORTED = "8001-8001"  # the third and fourth group of the ID of an imported check
 MARK_DIGITS = 12  # the last group
+MASK = "***"  # as in base/url-mask.h
 
 
 def target_of(check: Entry) -> str:
@@ -38,6 +40,21 @@ def target_of(check: Entry) -> str:
     target = without_login(check.get("target", ""))
     url = re.fullmatch(r"(\w+://[^/?#]*)/?(.*)", target)
     return f"{url[1].lower()}/{url[2]}" if url else target
+
+
+def hides_key_of(check: Entry, monitor: Entry) -> bool:
+    """The target "https://example.com/a?key=***" may be "https://example.com/a?key=k9Zx7Qw2Lm4N", and no other path."""
+    shown = target_of(check)
+    if MASK not in shown or shown == target_of(monitor):
+        return False
+    path, separator, query = shown.partition("?")
+    in_path = "[^/?]+".join(map(re.escape, path.split(MASK)))
+    in_query = "[^&]+".join(map(re.escape, (separator + query).split(MASK)))
+    return bool(re.fullmatch(in_path + in_query, target_of(monitor)))
+
+
+def may_have_same_target(monitor: Entry, check: Entry) -> bool:
+    return target_of(monitor) == target_of(check) or hides_key_of(check, monitor)
 
 
 def expectations_of(check: Entry) -> frozenset[tuple[str, str]]:
@@ -85,7 +102,7 @@ def is_namesake(monitor: Entry, check: Entry) -> bool:
     # A check that 1.8.0 has imported has no mark. If its user has corrected it, only this tag finds it.
     if monitor["type"] == "beat" or (PAGE_TAG in check.get("tags", []) and not mark_in_id(check)):
         return True
-    return target_of(monitor) == target_of(check) and bool(monitor.get("invert")) == bool(check.get("invert")) and \
+    return may_have_same_target(monitor, check) and bool(monitor.get("invert")) == bool(check.get("invert")) and \
         expectations_of(monitor) <= expectations_of(check)
 
 
