@@ -55,6 +55,8 @@ type AlertInfo = {
         | "weekly"
         | "monthly";
     separate: boolean;
+    customer: boolean;
+    turn: string;
     revision: number;
     endpoint: string;
     pending: number;
@@ -64,6 +66,13 @@ type AlertInfo = {
     failed_test: Nested<unknown>;
     reason: Nested<Reason>;
     retry_at: Time;
+    periods: AlertPeriod[];
+};
+
+type AlertPeriod = {
+    from: Time;
+    until: Time;
+    active: boolean;
 };
 
 type AlertSettings = {
@@ -102,6 +111,8 @@ type AlertSettings = {
         | "weekly"
         | "monthly";
     separate: boolean;
+    customer: boolean;
+    turn: string;
     revision: number;
 };
 
@@ -207,6 +218,7 @@ type CheckInfo = {
     login_url: string;
     login_data: Secret;
     login_token: string;
+    token_header: string;
     secret_headers: Secret;
     secret_data: Secret;
     grpc_service: string;
@@ -250,6 +262,7 @@ type CheckInfo = {
         | "off";
     no_default_alerts: boolean;
     owner: string;
+    via: string;
     revision: number;
     state:
         | "unknown"
@@ -378,6 +391,7 @@ type CheckSettings = {
     login_url: string;
     login_data: Secret;
     login_token: string;
+    token_header: string;
     secret_headers: Secret;
     secret_data: Secret;
     grpc_service: string;
@@ -421,6 +435,7 @@ type CheckSettings = {
         | "off";
     no_default_alerts: boolean;
     owner: string;
+    via: string;
     revision: number;
 };
 
@@ -479,6 +494,8 @@ type DocumentChange = {
     to: string;
     dropped_notifications: number;
     hash: number;
+    unused_tokens: string[];
+    unused_pages: string[];
 };
 
 type DocumentOptions = {
@@ -539,6 +556,11 @@ type ExplainedVote = {
     certificate_expires: Time;
     recent: RecentProbe[];
     failure: Nested<FailedProbe>;
+    failed_step:
+        | "none"
+        | "login"
+        | "request";
+    next_login_in: Duration;
 };
 
 type Explanation = {
@@ -677,6 +699,7 @@ type HistoryFilter = {
     structured: boolean;
     unstable: boolean;
     separate: boolean;
+    means: boolean;
 };
 
 type HoldInfo = {
@@ -700,7 +723,8 @@ type HoldInfo = {
         | "down unconfirmed"
         | "end unconfirmed"
         | "renewing"
-        | "spaced";
+        | "spaced"
+        | "path down";
     name: string;
     until: Time;
     reason: string;
@@ -790,6 +814,7 @@ type Maintenance = {
     reason: string;
     announce: string;
     owner: string;
+    revision: number;
 };
 
 type LadderStep = {
@@ -797,6 +822,7 @@ type LadderStep = {
     after: Duration;
     hours: string;
     hours_for: Duration;
+    turn: string;
     sent_at: Time;
     next: string;
     next_at: Time;
@@ -822,6 +848,7 @@ type MaintenanceInfo = {
     reason: string;
     announce: string;
     owner: string;
+    revision: number;
     active: boolean;
     from: Time;
     until: Time;
@@ -1070,6 +1097,7 @@ type PublicCheck = {
     name: string;
     services: string[];
     impact: string;
+    pages: string[];
 };
 
 type QueryCounts = {
@@ -1140,6 +1168,8 @@ type Reason = {
         | "no-nss-module"
         | "overloaded"
         | "stalled"
+        | "path-fails"
+        | "path-poor"
         | "node-silent"
         | "node-reboots"
         | "node-uncounted"
@@ -1242,6 +1272,7 @@ type ReportRow = {
     hours: string[];
     day_figures: unknown[];
     hour_figures: unknown[];
+    mean_response: number;
 };
 
 type ResponseRange = {
@@ -1338,7 +1369,8 @@ type TokenReply = {
         | "too-many"
         | "no-quorum"
         | "unknown-outcome"
-        | "not-up";
+        | "not-up"
+        | "unavailable";
     body: string;
     field: string;
     detail: string;

@@ -31,7 +31,7 @@ interface Outputs {
 
 /** A row of "quctl status --summary". */
 interface Check extends CheckName,
-    Pick<CheckInfo, "type" | "beat_source" | "late_since" | "target" | "holds" | "detail"> {
+    Pick<CheckInfo, "type" | "beat_source" | "late_since" | "target" | "owner" | "holds" | "detail"> {
     noun: string;
     group: string;
     state: string;
@@ -54,7 +54,9 @@ interface Summary {
 }
 
 /** A row of "quctl report --bars". */
-interface Report extends Omit<ReportRow, "availability" | "coverage" | "days" | "hours" | `${string}_figures`> {
+interface Report extends Omit<ReportRow,
+    "availability" | "coverage" | "days" | "hours" | "mean_response" | `${string}_figures`> {
+    response_ms?: number | null; // only without --bars
     availability: string | null;
     coverage: string | null;
     bars: { start: string, classes: string, text: string }[];

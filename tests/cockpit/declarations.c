@@ -13,7 +13,6 @@
 #include "api/answer.h"
 #include "api/form-fields.h"
 #include "api/methods.h"
-#include "api/wait.h"
 #include "bus/changes.h"
 #include "bus/lists.h"
 #include "bus/methods.h"
@@ -31,6 +30,7 @@
 #include "model/reason.h"
 #include "model/remedy.h"
 #include "model/vantage.h"
+#include "model/wait.h"
 #include "page/preview.h"
 #include "problems/overview.h"
 #include "problems/query.h"
@@ -47,6 +47,7 @@ typedef struct Table {
 static const Table tables[] = {
         { "AcknowledgeRequest", &acknowledge_request_type, WORDS("Acknowledge", "Unacknowledge") },
         { "AlertInfo", &alert_info_type },
+        { "AlertPeriod", &alert_period_type },
         { "AlertSettings", &alert_type, WORDS("AddAlert", "EditAlert", "TryAlert") },
         { "Card", &card_type },
         { "CardCheck", &card_check_type },

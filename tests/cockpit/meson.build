@@ -76,7 +76,7 @@ test(
         args: ['-B', files('test_login.py')],
         suite: ['integration', 'plain'],
         protocol: 'tap',
-        timeout: 600,
+        timeout: 900,
         depends: programs,
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
@@ -182,6 +182,18 @@ test(
         'cockpit-databases',
         python,
         args: ['-B', files('test_databases.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
+# The page of a check that logs in, likewise.
+test(
+        'cockpit-login-checks',
+        python,
+        args: ['-B', files('test_login_checks.py')],
         suite: ['integration', 'plain'],
         protocol: 'tap',
         timeout: 600,

@@ -15,11 +15,12 @@ CHECK_VALUES = {
     "interval": "59m30s", "timeout": "2s", "alert_ids": ["spare"], "suppress_alert_ids": ["ops"],
     "depends_on": ["shop"], "tags": ["a", "b"], "after": "9h1m1s", "description": "<b>one</b>\n  two, ü",
     "nodes": ["alpha"], "resolvers": ["127.0.0.1"], "ip": 4, "probes": 1, "unstable": "off",
-    "no_default_alerts": True, "owner": "ci",
+    "no_default_alerts": True, "owner": "ci", "via": "shop",
 }
 SLOW = {"slower_than": "800ms"}
 TLS = {"ca": CERTIFICATE, "client_cert": CERTIFICATE, "client_key": KEY, "ignore_expiry": True, **SLOW}
 INVERTED = {"invert": True}
+PROXIED = {"proxy": "http://localhost:2", "ip": None, "resolvers": None}
 DIALOGUE = {"send": r"PING\r\n", "match": " 0s"}
 DATABASE = {"user": "ann", "password": SECRET, "database": "shop", "tls": True, **TLS}
 CHECKS = {
@@ -31,15 +32,16 @@ CHECKS = {
         {"bearer": {"credential": "token"}, "secret_data": SECRET, "http_server_name": "example.com", **INVERTED},
         {"oauth_url": "https://localhost:1/", "oauth_client": "id", "oauth_scope": "a b", "oauth_secret": SECRET,
          "oauth_params": ["audience=a,b", "resource=c"]},
-        {"login_url": "https://localhost:1/login", "login_data": SECRET, "login_token": "data.token"},
+        {"login_url": "https://localhost:1/login", "login_data": SECRET, "login_token": "data.token",
+         "token_header": "X-Token"},
         {"quote_body": True, "insecure": True, "proxy": "http://localhost:2", "ip": None, "resolvers": None},
     ]),
-    "tcp": ("localhost:1", [{"all_addresses": True, **DIALOGUE, **SLOW}, INVERTED]),
+    "tcp": ("localhost:1", [{"all_addresses": True, **DIALOGUE, **SLOW}, INVERTED, PROXIED]),
     "icmp": ("localhost", [{"all_addresses": True, "conditions": ["rtt < 100ms"]}, INVERTED]),
     "tls": ("localhost:1", [
         {"starttls": "imap", "server_name": "example.com", "all_addresses": True, **TLS},
         {"conditions": ["expiry > 3d"]},
-        {"insecure": True, **INVERTED},
+        {"insecure": True, **INVERTED, **PROXIED},
     ]),
     "dns": ("example.com", [
         {"dns_record": "TXT", "dns_answers": ["a, b", "c*"], "dns_exact": True, **SLOW},
@@ -69,6 +71,7 @@ ALERT_VALUES = {
     "default": False, "remind": ["1h", "4h"], "tags": ["unused"], "after": "1m1s", "hours": "Mon,Fri 08:00 UTC",
     "hours_for": "9h1m1s", "time_zone": "Europe/Berlin", "senders": ["alpha"], "subject_template": "{{.Verb}}",
     "body_template": "<b>{{.Verb}}</b>\n\n", "proxy": "http://localhost:2", "ca": CERTIFICATE, "separate": True,
+    "turn": "2/3", "customer": True,
 }
 MAIL = {"smtp_host": "localhost", "smtp_port": 2, "smtp_user": "ann", "smtp_from": "a@example.com",
         "smtp_to": ["b@example.com", "c@example.com"], "smtp_from_name": "Ops, Inc."}

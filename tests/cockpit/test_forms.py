@@ -175,6 +175,52 @@ def test_two_tags_are_combined_for_a_window_and_a_page() -> None:
         assert rows("page")["public"]["tags"] == ["prod+shop"]
 
 
+def test_an_edit_of_a_window_keeps_the_change_of_a_colleague() -> None:
+    with visit("cart", "mail", "sandbox") as (node, page):
+        node.quctl("maintenance", "add", "weekly", "cart", "--schedule=Sun 03:00 UTC", "--for=1m")
+        # The form offers the names of the reading.
+        page.until(LOAD + "return (await load('live.js')).currentCluster().node.ConfigVersion >= revision",
+                   revision=rows("maintenance")["weekly"]["revision"])
+        page.go("maintenance")
+        page.click("Edit", "weekly")
+        page.fill(checks=["mail"], time="")
+        page.click("Save")
+        page.sees("Enter a time", "#field-time-problem")
+
+        node.quctl("maintenance", "edit", "weekly", "--checks=cart,sandbox", "--reason=disks")
+        page.fill(time="04:00")
+        page.click("Save")
+        refuses(page, "was changed in the meantime")
+        page.sees("sandbox", "#field-checks-problem")
+        assert (page.value("reason"), page.value("time")) == ("disks", "04:00")
+        assert rows("maintenance")["weekly"]["checks"] == ["cart", "sandbox"]
+        look("window-conflict")
+
+        page.submit("Save", checks=["sandbox"])
+        saved = rows("maintenance")["weekly"]
+        assert (sorted(saved["checks"]), saved["reason"], saved["schedule"]) == \
+            (["cart", "mail", "sandbox"], "disks", "Sun 04:00 UTC"), saved
+        node.quctl("maintenance", "remove", "weekly")
+
+
+def test_a_copy_asks_for_the_hidden_key() -> None:
+    url = "http://127.0.0.1:1/route?api_key=k9Zx7Qw2Lm4Np8Rt"
+    with visit() as (node, page):
+        node.quctl("check", "add", "http", "maps", url)
+        for label in "Warn when slow", "Copy":
+            page.go("checks/maps")
+            page.click(label)
+            page.sees("is not copied", "#field-target-help")
+            page.click("Add")
+            refuses(page, "Enter the key or password in place of ***", "#field-target-problem")
+            if label != "Copy":
+                page.click("Cancel")
+        page.fill(target=url)
+        page.click("Add")
+        page.submit("Add anyway")
+        assert node.quctl("config", "show").stdout.count(url) == 2
+
+
 def test_errors_have_names_and_no_commands() -> None:
     with visit("nightly") as (node, page):
         node.quctl("check", "add", "tcp", "db", "127.0.0.1:1", "--interval=1m")

@@ -118,6 +118,36 @@ def test_the_example_of_the_form() -> None:
         world.node.quctl("check", "remove", *imported.values())
 
 
+def test_a_check_with_a_hidden_key_is_not_doubled() -> None:
+    def preview(*lines: str) -> None:
+        page.click("Import")
+        page.fill(source="urls")
+        page.fill(urls="\n".join(lines))
+        page.click("Preview")
+
+    maps = f"{URL}/route?api_key=k9Zx7Qw2Lm4Np8Rt"
+    shops = [f"{URL}/shop/{digit}c9e6679-7425-40de-944b-e07fc1f90ae7/health" for digit in "78"]
+    with visit() as (page, _):
+        world.node.quctl("check", "add", "http", "maps", maps)
+        preview(f"maps {maps}", f"acme {shops[0]}")
+        page.sees("Import 1 check?", "dialog")
+        page.sees("the key in its URL is hidden here, and was not compared", "dialog")
+        page.click("Import")
+        page.click("Close")
+
+        # Another key is another target, although both look the same in the browser.
+        preview(f"maps {maps}", f"acme {shops[0]}", f"zeta {shops[1]}", f"again {shops[1]}")
+        page.sees("Import 2 checks?", "dialog")
+        page.sees('the new check "zeta" probes the same', "dialog")
+        assert "now probes" not in page.text("dialog")
+        page.click("Cancel")
+
+        preview(f"routes {maps}")
+        page.sees('the existing check "maps" may probe the same', "dialog")
+        page.click("Cancel")
+        world.node.quctl("check", "remove", "maps", "acme")
+
+
 def test_a_second_import_offers_to_attach_its_alert() -> None:
     def preview(text: str) -> None:
         (place / "config.yaml").write_text(text.replace("name: ", "name: g-").replace('g-"yes"', "g-yes"))

@@ -86,9 +86,9 @@ class Shop:
 
 
 @contextlib.contextmanager
-def shop(n_users: int) -> Iterator[tuple[Shop, list[ServicePage]]]:
+def shop(n_users: int, calm: str = "10m") -> Iterator[tuple[Shop, list[ServicePage]]]:
     with contextlib.ExitStack() as stack:
-        made = Shop(stack.enter_context(Cluster(1, timing="confirm-delay=200ms,calm=10m")))
+        made = Shop(stack.enter_context(Cluster(1, timing=f"confirm-delay=200ms,calm={calm}")))
         service = stack.enter_context(Service(made.node))
         pages = [stack.enter_context(ServicePage(service.url, service.password)) for _ in range(n_users)]
         for page in pages:
@@ -188,6 +188,58 @@ def test_two_users_handle_one_incident() -> None:
         resolve_during_a_relapse(s, ann, bob)
         choose_an_impact(s, ann, bob)
         withdraw_under_an_update(s, ann)
+
+
+def test_an_update_keeps_the_readers_of_its_thread() -> None:
+    def readers_of(text: str) -> list[str]:
+        wait_for("the note", lambda: s.rows("note", "list")[-1]["text"] == text)
+        return [name for name in ("acme", "zeta") if text in s.node.quctl("page", "show", name).stdout]
+
+    with shop(1) as (s, (page,)):
+        s.node.quctl("page", "add", "acme", "--checks", "shop,search")
+        s.node.quctl("page", "add", "zeta", "--checks", "mail")
+        s.become("down", *SERVICES)
+        s.node.quctl("note", "add", "We are on it.", "shop")
+        page.sees_card("3 checks")
+
+        write(page, "checks", "Tell customers", "A disk was full.")
+        page.sees("A page that shows mail does not have this thread.", "dialog")
+        assert page.differences({"checks": "search,shop"}) == []
+        look(page, "readers")
+        page.submit("Publish")
+        assert readers_of("A disk was full.") == ["acme"]
+
+        write(page, "checks/search", "Write a note", "It is emptier.")
+        page.submit("Publish")
+        assert readers_of("It is emptier.") == ["acme"]
+
+        write(page, "checks/mail", "Write a note", "Mail has the same cause.")
+        page.submit("Publish")
+        assert readers_of("Mail has the same cause.") == ["acme", "zeta"]
+
+
+def test_investigating_reports_trouble_with_a_service_that_works() -> None:
+    with shop(1) as (s, (page,)):
+        write(page, "checks/shop", "Write a note", "Payments fail.", status="investigating")
+        page.sees("will read: Problems with shop", ".headlines")
+        page.submit("Publish")
+        wait_for("the note", lambda: s.rows("note", "list"))
+        summary = s.public()
+        assert summary["status"] == {"indicator": "minor", "description": "Problems with shop"}, summary
+        assert [incident["status"] for incident in summary["incidents"]] == ["investigating"], summary
+
+
+def test_a_false_alarm_counts_no_note_of_a_later_incident() -> None:
+    with shop(1, calm="1s") as (s, (page,)):
+        s.become("down", "shop")
+        s.become("up", "shop")
+        next_second()
+        s.become("down", "shop")
+        assert len({row["id"] for row in s.rows("history", "shop") if row["kind"] == "outage"}) == 2
+        s.node.quctl("note", "add", "This one is real.", "shop")
+        page.go("history")
+        page.click("False alarm")
+        page.sees("Nothing about it stays on the status pages.", "dialog")
 
 
 def outages(s: Shop) -> list[tuple[int, bool]]:

@@ -205,5 +205,21 @@ def test_a_view_that_is_not_shown_moves_no_row() -> None:
         lists(page, "cleanup", "export", "backup")
 
 
+def test_the_list_of_alerts_shows_turns_and_customers() -> None:
+    with Cluster(1) as cluster, Service(node := cluster.up().nodes[0]) as service, \
+            ServicePage(service.url, service.password) as page:
+        add = "alert", "add", "webhook", "--url", "http://127.0.0.1:1/"
+        hours = "--hours", f"{harness.weekday_in(3)[:3]} 08:00 UTC", "--hours-for=7d"
+        node.quctl(*add, "ann", *hours, "--turn=1/2")
+        node.quctl(*add, "ben", *hours, "--turn=2/2")
+        node.quctl(*add, "acme", "--tags=acme", "--customer")
+        page.log_in()
+        page.go("alerts")
+        page.sees("turn 2/2")
+        text = page.run("return scope.innerText ?? scope.body.innerText")
+        assert [text.count(words) for words in ("Current period: ", "Next period: ", "customer")] == [1, 2, 1], text
+        assert not page.exceptions, page.exceptions
+
+
 if __name__ == "__main__":
     harness.main(globals())

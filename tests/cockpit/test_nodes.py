@@ -89,7 +89,6 @@ def test_a_node_is_added_by_its_token():
             other.activate("Make a token")
             other.sees("quptime_node_", "dialog pre")
             token = other.text("dialog pre")
-            finish(other, "Done")
 
             page.go("nodes")
             page.activate("Add a node")
@@ -106,8 +105,29 @@ def test_a_node_is_added_by_its_token():
             said = upkeep.add(page, pasted, f" {second.advertise} ", "bravo")
             assert TWO_ARE_WEAKER in said and "outbound-only" not in said, said
             finish(page, "Done")
+            other.sees("has joined the cluster", "dialog")
+            assert token not in other.text("dialog")
+            finish(other, "Done")
             other.go("nodes")
             other.sees(first.name, "[data-key=Nodes]")
+
+
+def test_a_node_that_returns_is_not_removed_as_offline():
+    with Cluster(3) as cluster:
+        first, _, last = cluster.up().nodes
+        last.stop()
+        with page_of(first) as page:
+            page.go("nodes")
+            page.sees("offline", "[data-key=Nodes]")
+            page.click("Remove", last.name)
+            page.sees(f"{last.name} is offline.", "dialog")
+            last.start()
+            page.sees(f"{last.name} is live.", "dialog")
+            page.click("Remove")
+            page.sees("has returned, and is not removed yet", "dialog")
+            assert len(rows(first, "node", "list")) == 3
+            page.submit("Remove")
+            assert len(rows(first, "node", "list")) == 2
 
 
 def test_a_join_names_the_checks_of_the_own_host():
@@ -132,6 +152,7 @@ def test_a_backup_moves_to_an_empty_node():
         cluster.cleanup.callback(web.stop)
         heartbeat = f"{web.url}?token=hush-hush"
         old.quctl("check", "add", "http", "café", web.url, "--description", MARKUP, "--nodes", old.name)
+        old.quctl("cluster", "edit", "--cockpit-url", "https://old.example.com")
         with page_of(old) as page:
             page.sees("café")
             assert not {"Restore a backup", "Join a cluster", "Make a token"} & set(page.buttons())
@@ -169,7 +190,10 @@ def test_a_backup_moves_to_an_empty_node():
             page.sees("The backup is restored", "dialog")
             page.sees("café is not probed", "dialog")
             assert "quctl" not in page.text("dialog")
-            finish(page, "Done")
+            page.sees("Messages still link to https://old.example.com", "dialog")
+            page.activate("Change the address")
+            finish(page, "Save")
+            assert f"cockpit_url: {page.run('return location.origin')}" in new.quctl("config", "show").stdout
             assert [(row["name"], row["description"]) for row in rows(new, "check", "list")] == [("café", MARKUP)]
             assert heartbeat in (new.dir / "cluster.yaml").read_text()
 

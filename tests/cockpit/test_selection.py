@@ -120,11 +120,13 @@ def test_a_form_changes_the_checks_that_it_names_or_fails() -> None:
     with Cluster(1) as cluster, Service(node := cluster.up().nodes[0]) as service, \
             ServicePage(service.url, service.password) as page:
         jobs = [{"name": f"c{n}", "type": "beat", "every": "1d"} for n in range(110)]
+        jobs[2]["owner"] = "ci"
         (cluster.base / "jobs.yaml").write_text(json.dumps({"checks": jobs}))
         node.quctl("config", "apply", "--adopt", "--yes", cluster.base / "jobs.yaml")
         page.log_in()
         tick_on_two_pages(page, "c1", "c2", "c3", "c4", "c105")
         page.click("Add a tag")
+        page.sees("A pipeline manages c2", "dialog")
         page.fill(tag="pager")
         node.quctl("check", "remove", "c1")
         page.sees("4 selected", "main")

@@ -3,7 +3,7 @@
 
 import { change } from "../access.js";
 import { list } from "../host.js";
-import { el } from "../ui/dom.js";
+import { el, update } from "../ui/dom.js";
 import { manualLink } from "../ui/manual.js";
 import { callout } from "../ui/parts.js";
 import { copyable } from "./clipboard.js";
@@ -59,14 +59,15 @@ export async function addNode() {
 /** On the new host, instead of the command. */
 export async function showNodeToken() {
     const [token] = await change("manage-trust", "MakeNodeToken", {});
-    openForm({
-        title: "Let a cluster add this host",
-        intro: el("div", { class: "stack" },
-            el("p", {}, "Open TCP port 9901 of this host. On a node of your cluster, choose ",
-                el("b", {}, "Add a node"), " under Nodes, and paste this token. It works once, within an hour."),
-            copyable("Token", token),
-            el("p", {}, "Add no check or alert here until then. This host will get those of the cluster, with " +
-                "their passwords.")),
-        verb: "Done",
+    const intro = el("div", { class: "stack" },
+        el("p", {}, "Open TCP port 9901 of this host. On a node of your cluster, choose ",
+            el("b", {}, "Add a node"), " under Nodes, and paste this token. It works once, within an hour."),
+        copyable("Token", token),
+        el("p", {}, "Add no check or alert here until then. This host will get those of the cluster, with " +
+            "their passwords."));
+    const form = openForm({ title: "Let a cluster add this host", intro, verb: "Done" });
+    form.followCluster(async () => {
+        if ((await list("ListPeers")).length > 1)
+            update(intro, el("p", {}, "This host has joined the cluster, so the token is used up."));
     });
 }

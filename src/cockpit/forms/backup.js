@@ -41,7 +41,8 @@ export function downloadBackup() {
     openForm({
         title: "Download a backup",
         intro: [
-            el("p", {}, "The file has the configuration and the history of the whole cluster. " +
+            el("p", {}, "The file has the configuration and the history of the whole cluster, " +
+                "but not the tokens of the API. " +
                 "To restore it, stop the old nodes, and open this page on an empty node."),
             callout("notice", "The file contains your passwords and other secrets in plain text. " +
                 "Keep it in a safe place that is not a node."),

@@ -21,7 +21,7 @@ import { secondCheckOf } from "./second-check.js";
 import { followTarget } from "./target.js";
 
 /** They decide whether and how a page shows a check. */
-const PUBLIC_FIELDS = ["name", "tags", "disabled", "depends_on"];
+const PUBLIC_FIELDS = ["name", "tags", "disabled", "depends_on", "via"];
 /** "Warn when slow" shows them first, so that a phone needs no scrolling. */
 const SLOW_FIELDS = ["slower_than", "after"];
 

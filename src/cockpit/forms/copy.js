@@ -3,6 +3,13 @@
 
 import { formFieldsOf } from "./object.js";
 
+/** A URL whose key or login the daemon has hidden, as in "https://example.com/route?api_key=***". */
+const MASKED_URL = /:\/\/\S*\*\*\*/;
+const MASK_HELP = "Its key or password is not copied. Enter that in place of ***";
+
+/** @param {unknown} value */
+const isMasked = value => typeof value === "string" && MASKED_URL.test(value);
+
 /**
  * The fields, and the values to begin with. A beat check needs no secret, because it gets a new token.
  * @param {import("./object.js").Noun} noun
@@ -10,8 +17,11 @@ import { formFieldsOf } from "./object.js";
  */
 export async function copyOf(noun, row) {
     const again = { required: true, example: "Enter it again", lacksCopiedSecret: true };
-    const fields = (await formFieldsOf(noun, row)).map(field =>
-        row[field.name]?.kept && row.type !== "beat" ? { ...field, ...again } : field);
+    const fields = (await formFieldsOf(noun, row)).map(field => {
+        if (isMasked(row[field.name]))
+            return { ...field, help: MASK_HELP, isUnfolded: true };
+        return row[field.name]?.kept && row.type !== "beat" ? { ...field, ...again } : field;
+    });
     // The token of an owner could remove the copy.
     const copied = fields.filter(field => field.name !== "owner" && !row[field.name]?.kept &&
         row[field.name] !== field.default);
@@ -27,4 +37,7 @@ export function requireSecrets(form) {
     const error = new Error("A secret is not copied. Enter it again, or choose None");
     if (missing)
         throw Object.assign(error, { field: missing.field.name });
+    const masked = form.controls.find(({ element, value }) => !element.hidden && isMasked(value));
+    if (masked)
+        throw Object.assign(new Error("Enter the key or password in place of ***"), { field: masked.field.name });
 }

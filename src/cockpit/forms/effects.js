@@ -7,7 +7,10 @@ import { el } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { sentenceOf } from "../ui/words.js";
 
-const OPEN_INCIDENTS = "incidents"; // as in model/warning-fields.h
+const GRAVE_FIELDS = ["incidents", "overwritten"]; // as in model/warning-fields.h
+
+/** @param {DocumentWarning} warning */
+const isGrave = ({ field }) => GRAVE_FIELDS.includes(field);
 
 /** @param {DocumentWarning[]} warnings */
 const effectsBlock = warnings => warnings.length > 0 &&
@@ -27,14 +30,15 @@ export function readRemovalEffects(action, method, targets) {
 
 /**
  * A new name that has other effects takes a second press of the main button. So does an edit after which an alert
- * can no longer end its incidents.
+ * can no longer end its incidents, and one that a pipeline will undo.
  * @param {import("./form.js").Form} form
  * @param {Action} action
  * @param {Method} method
  * @param {string} id
+ * @param {boolean} hasOwner
  * @returns {() => Promise<boolean>} for submit(); false keeps the form open
  */
-export function guardEdit(form, action, method, id) {
+export function guardEdit(form, action, method, id, hasOwner = false) {
     const { verb } = form.spec;
     let isExplained = false;
 
@@ -62,10 +66,10 @@ export function guardEdit(form, action, method, id) {
         const changes = form.changes();
         const movesAlert = method === "EditAlert" &&
             form.controls.some(control => control.isChanged && control.field.changes_destination);
-        const ofName = changes.name ? await preview({ name: changes.name }) : [];
-        const ofKey = movesAlert ? (await preview(changes)).filter(({ field }) => field === OPEN_INCIDENTS) : [];
-        if (ofKey.length > 0)
-            explain("Nothing is saved yet.", [...ofName, ...ofKey]);
+        const ofName = changes.name ? (await preview({ name: changes.name })).filter(each => !isGrave(each)) : [];
+        const grave = movesAlert || hasOwner ? (await preview(changes)).filter(isGrave) : [];
+        if (grave.length > 0)
+            explain("Nothing is saved yet.", [...ofName, ...grave]);
         else if (ofName.length > 0)
             explain("Nothing is saved yet. With the new name:", ofName);
         return !isExplained;

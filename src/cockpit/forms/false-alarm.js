@@ -20,9 +20,14 @@ const REASON = { name: "reason", label: "Reason", input: "line", required: true,
 /** @param {IncidentRow} outage */
 const nameOf = ({ start, down, withdrawn }) => `${exactTimeText(start)}, down for ${secondsText(down + withdrawn)}`;
 
-/** @param {IncidentRow} row @param {string[]} checks none for all @returns {Promise<IncidentRow[]>} oldest first */
-async function readOutagesDuring({ start, end }, checks) {
-    const to = new Date(Date.parse(end) + 1000).toISOString();
+/**
+ * @param {IncidentRow} row
+ * @param {string[]} checks none for all
+ * @param {number} afterMs how long after the row they may begin
+ * @returns {Promise<IncidentRow[]>} oldest first
+ */
+async function readOutagesDuring({ start, end }, checks, afterMs = 1000) {
+    const to = new Date(Date.parse(end) + afterMs).toISOString();
     const { incidents } = await readIncidents({ checks, from: start, to, separate: true });
     return incidents.filter(({ kind, planned }) => kind === "outage" && !planned).reverse();
 }
@@ -54,18 +59,23 @@ function requestOf(row, outages, choice) {
 }
 
 /**
- * As on pages, a thread also takes the outages that begin while it is open.
+ * As on pages, a thread also takes the outages that begin while it is open. One that begins after the outage is about
+ * it only until the check has its next incident.
  * @param {NoteInfo[]} thread newest first
  * @param {IncidentRow} outage
+ * @param {IncidentRow[]} ofCheck its outages, until a note is too late for this one
  */
-function isAbout(thread, outage) {
+function isAbout(thread, outage, ofCheck) {
     const [last] = thread;
     const first = thread[thread.length - 1];
     const namesCheck = thread.some(({ impact, incidents, all, checks }) =>
         impact !== "none" && !incidents?.length && (all || checks.includes(outage.check_id)));
     const hadEnded = last.status === "resolved" && !last.leaves_open && Date.parse(last.at) < Date.parse(outage.start);
+    const next = ofCheck.find(other => other.id !== outage.id && Date.parse(other.start) > Date.parse(outage.start));
+    const isTooLate = Date.parse(first.at) > Date.parse(outage.end) + LATE_NOTE_MS ||
+        (next && Date.parse(first.at) >= Date.parse(next.start));
     return thread.some(note => note.incidents?.some(({ id }) => id === outage.id)) ||
-        (namesCheck && !hadEnded && Date.parse(first.at) <= Date.parse(outage.end) + LATE_NOTE_MS);
+        (namesCheck && !hadEnded && !isTooLate);
 }
 
 /** @param {string[]} texts */
@@ -79,12 +89,13 @@ function shortList(texts) {
  * @param {IncidentRow[]} chosen
  * @param {IncidentRow[]} shown all outages of that time that the pages show
  * @param {NoteInfo[][]} threads
+ * @param {IncidentRow[]} ofCheck as for isAbout()
  */
-function whatStays(chosen, shown, threads) {
+function whatStays(chosen, shown, threads, ofCheck) {
     const others = shown.filter(outage => !chosen.includes(outage));
     const own = others.filter(outage => outage.check_id === chosen[0].check_id);
     const names = new Set(others.filter(outage => !own.includes(outage)).map(({ check }) => check));
-    const notes = threads.filter(thread => chosen.some(outage => isAbout(thread, outage))).flat();
+    const notes = threads.filter(thread => chosen.some(outage => isAbout(thread, outage, ofCheck))).flat();
     if (others.length + notes.length === 0)
         return el("p", {}, "Nothing about it stays on the status pages.");
     const notesText = `The note "${notes[0]?.text}"${notes.length > 1 ? ` and ${notes.length - 1} more` : ""}`;
@@ -100,8 +111,8 @@ function whatStays(chosen, shown, threads) {
 
 /** @param {IncidentRow} row */
 export async function withdrawOutage(row) {
-    const [all, threads, publicChecks] =
-        await Promise.all([readOutagesDuring(row, []), readThreads(), list("ListPublicChecks")]);
+    const [all, ofCheck, threads, publicChecks] = await Promise.all([readOutagesDuring(row, []),
+        readOutagesDuring(row, [row.check_id], LATE_NOTE_MS), readThreads(), list("ListPublicChecks")]);
     const services = new Set(publicChecks.filter(check => check.services.includes(check.name)).map(({ id }) => id));
     const outages = all.filter(outage => isInRow(row, outage));
     const shown = all.filter(outage => services.has(outage.check_id) && !outage.withdrawn_by);
@@ -122,7 +133,7 @@ export async function withdrawOutage(row) {
     function showWhatStays() {
         const { outage: choice } = form.values();
         const chosen = outages.filter(({ start }) => outages.length === 1 || [WHOLE_ROW, start].includes(choice));
-        update(stays, chosen.length > 0 && services.has(row.check_id) && whatStays(chosen, shown, threads));
+        update(stays, chosen.length > 0 && services.has(row.check_id) && whatStays(chosen, shown, threads, ofCheck));
     }
 
     form.fields.after(stays);

@@ -11,6 +11,7 @@ import { openForm } from "./form.js";
 import { followHeadlines, headlinesBlock, readHeadlines } from "./headlines.js";
 import { TAGS_HELP } from "./names.js";
 import { DURATION, REASON } from "./on-call.js";
+import { savingOnto } from "./revision.js";
 
 /** @typedef {Partial<Maintenance & {when: string, days: string, time: string, zone: string}>} Values of the form */
 
@@ -89,6 +90,10 @@ function windowOf({ when, days, time, zone, ...fields }) {
         throw Object.assign(new Error("choose checks, tags or all checks"), { field: "checks" });
     if (when === "later" && !fields.start)
         throw Object.assign(new Error("enter a date and a time"), { field: "start" });
+    if (repeatsSimply({ when, days }) && !time) // systemd would read midnight
+        throw Object.assign(new Error("enter a time"), { field: "time" });
+    if (repeatsSimply({ when, days }) && !zone)
+        throw Object.assign(new Error("enter a time zone"), { field: "zone" });
     if (repeatsSimply({ when, days }))
         return { ...fields, schedule: [days === "*-*-*" ? "" : days, time, zone].filter(Boolean).join(" ") };
     if (when === "repeating" && !fields.schedule)
@@ -139,25 +144,35 @@ export async function startMaintenance(checks) {
     showPublicEffect(form);
 }
 
-/** @param {string} id or the name */
-export async function editMaintenance(id) {
+/** @param {string} id or the name @returns {Promise<MaintenanceInfo & Values>} with the values of the form */
+async function readWindow(id) {
     const row = rowWithId(await list("ListWindows"), id);
     const times = row.schedule ? { when: "repeating", ...partsOf(row.schedule) } : { when: "later" };
+    return { ...row, ...await usualTimes(), ...times };
+}
+
+/** @param {MaintenanceInfo} shown @param {import("./form.js").Form} form */
+async function saveWindow(shown, form) {
+    const emptied = { start: "", schedule: "", checks: [], tags: [], reason: "", duration: "" };
+    const wanted = { ...emptied, ...form.control("announce") && { announce: "" }, ...windowOf(form.values()) };
+    const changes = changesFrom(shown, wanted);
+    if (isSame(changes, {}))
+        return;
+    const fields = { ...changes, ...shown.revision > 0 && { revision: shown.revision } }; // LEVEL_MIN shows none
+    await change(actionFor({ ...shown, ...changes }), "EditWindow", shown.id, fields);
+    showMessage("Saved the maintenance.");
+}
+
+/** @param {string} id or the name */
+export async function editMaintenance(id) {
+    const row = await readWindow(id);
     const when = { ...FIELDS[0], choices: ["later", "repeating"], titles: ["Once", "Repeating"] };
     const opened = openForm({
         title: `Edit the maintenance ${row.name}`,
         fields: [when, ...allowedFields().slice(1)],
-        values: { ...row, ...await usualTimes(), ...times },
+        values: row,
         verb: "Save",
-        async submit(values, form) {
-            const emptied = { start: "", schedule: "", checks: [], tags: [], reason: "", duration: "" };
-            const wanted = { ...emptied, ...form.control("announce") && { announce: "" }, ...windowOf(values) };
-            const changes = changesFrom(row, wanted);
-            if (isSame(changes, {}))
-                return;
-            await change(actionFor({ ...row, ...changes }), "EditWindow", row.id, changes);
-            showMessage("Saved the maintenance.");
-        },
+        submit: savingOnto(row, () => readWindow(row.id), saveWindow),
     });
     showPublicEffect(opened, row);
     return opened;

@@ -2,7 +2,8 @@
 // Changes of the nodes that a cluster has. add-node.js, invite.js and join.js add one.
 
 import { change, may } from "../access.js";
-import { el } from "../ui/dom.js";
+import { list } from "../host.js";
+import { el, update } from "../ui/dom.js";
 import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
@@ -94,19 +95,45 @@ async function rotateSecret() {
     }
 }
 
+/** @param {PeerInfo} peer @param {PeerInfo[]} peers all of them @param {Content} effects */
+function removalFacts(peer, peers, effects) {
+    const offline = peers.filter(each => !each.live && !each.joining).map(({ name }) => ({ name }));
+    return [
+        el("p", {}, `${peer.name} is ${peer.live ? "live" : "offline"}. The cluster will block its key, so it can ` +
+            "join again only after a reset. Its disk keeps the passwords of your checks and alerts. " +
+            "A new node of the same name takes its place in all checks."),
+        effects,
+        peer.live && offline.length > 0 && callout("notice",
+            `Start or remove ${namesText(offline)} first. An offline node may otherwise be unable to return.`),
+        peers.length === 3 && callout("notice", TWO_ARE_WEAKER),
+    ];
+}
+
 /** @param {PeerInfo} peer @param {PeerInfo[]} peers all of them */
 export async function removeNode(peer, peers) {
     const effects = await readRemovalEffects("manage-peers", "RemoveNode", [peer.node_id]);
-    const offline = peers.filter(each => !each.live && !each.joining).map(({ name }) => ({ name }));
-    openForm({
+    const facts = el("div", { class: "stack" }, removalFacts(peer, peers, effects));
+    let isKnownOffline = !peer.live;
+
+    async function showFacts() {
+        const now = await list("ListPeers");
+        const latest = now.find(({ node_id: id }) => id === peer.node_id) ?? peer;
+        update(facts, removalFacts(latest, now, effects));
+        return latest;
+    }
+
+    /** The user may have read the dialog before the node returned, and the removal cannot be undone. */
+    async function demandNoReturn() {
+        const { live } = await showFacts();
+        const hasReturned = isKnownOffline && live;
+        isKnownOffline = !live;
+        if (hasReturned)
+            throw new Error(`${peer.name} has returned, and is not removed yet. To remove it, choose Remove again.`);
+    }
+
+    const form = openForm({
         title: `Remove node ${peer.name}?`,
-        intro: el("div", { class: "stack" },
-            el("p", {}, `${peer.name} is ${peer.live ? "live" : "offline"}. The cluster blocks its key, so it can ` +
-                "join again only after a reset. Its disk keeps the passwords of your checks and alerts."),
-            effects,
-            peer.live && offline.length > 0 && callout("notice",
-                `Start or remove ${namesText(offline)} first. An offline node may otherwise be unable to return.`),
-            peers.length === 3 && callout("notice", TWO_ARE_WEAKER)),
+        intro: facts,
         fields: [{
             name: "rotate", label: "Change the secret", input: "bool", default: "true",
             help: "The removed host knows the cluster secret. Changing it also withdraws all invitations.",
@@ -115,6 +142,7 @@ export async function removeNode(peer, peers) {
         verb: "Remove",
         isDangerous: true,
         async submit({ rotate }) {
+            await demandNoReturn();
             await change("manage-peers", "RemoveNode", peer.node_id);
             if (!rotate)
                 showWarning("The removed host still knows the cluster secret.", null);
@@ -122,6 +150,7 @@ export async function removeNode(peer, peers) {
             showMessage(`Removed node ${peer.name}${isRotated ? ", and changed the cluster secret" : ""}.`);
         },
     });
+    form.followCluster(showFacts);
 }
 
 /** @param {Properties} node which was removed */

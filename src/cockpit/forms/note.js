@@ -47,7 +47,7 @@ const updateFields = ({ status, impact }) => [
 /**
  * The impact follows the states of the chosen checks, until the writer chooses one. A note about an outage needs none,
  * and an impact would outlast a recovery during the writing. A note for all pages names no check, so it begins as a
- * notice.
+ * notice. The status "investigating" reports trouble, which a notice would deny.
  * @param {() => PublicCheck[]} readChecks as the writer has last seen them
  * @returns {Field}
  */
@@ -64,15 +64,17 @@ function followingImpact(readChecks) {
         select.oninput = () => { isChosen = true; };
 
         /** @param {NoteDraft} values */
-        function follow({ all, checks = [] }) {
+        function follow({ all, checks = [], status }) {
             const named = readChecks().filter(({ name }) => !all && checks.includes(name));
             readChecks().filter(({ impact }) => impact === "major").forEach(({ id }) => seenDown.add(id));
             if (isChosen)
                 return;
             if (named.some(({ id }) => seenDown.has(id)))
                 select.value = "";
+            else if (named.some(({ impact }) => impact === "minor"))
+                select.value = "minor";
             else
-                select.value = named.some(({ impact }) => impact === "minor") ? "minor" : "none";
+                select.value = status === "investigating" ? "" : "none";
         }
 
         return { ...widget, follow };
@@ -199,15 +201,21 @@ async function openNoteForm(specOf, noteOf, complete = note => note) {
  * @param {NoteInfo} last the note that the new one continues
  * @param {"resolved" | ""} status
  * @param {string[]} [names] the checks that the writer may choose from; without them, those of the last note
+ * @param {string[]} leftOut further checks of the outage, whose pages do not show the thread
  */
-export function continueThread(last, status = "", names = undefined) {
+export function continueThread(last, status = "", names = undefined, leftOut = []) {
     const { thread, checks, all } = last;
     const hasChoice = names && !all;
     const isReopened = Boolean(names) && last.status === "resolved";
     const fields = updateFields(isReopened ? { ...last, status: "investigating" } : last);
     return openNoteForm(() => ({
         title: status ? "Resolve" : "Add an update",
-        intro: `The last note says: ${last.text}`,
+        intro: [
+            el("p", {}, `The last note says: ${last.text}`),
+            leftOut.length > 0 && el("p", { class: "dim" },
+                `A page that shows ${namesText(leftOut.map(name => ({ name })))} does not have this thread. ` +
+                "To publish there too, tick that under Checks."),
+        ],
         fields: hasChoice ? [...fields, CHECKS] : fields,
         values: { status, checks: names },
     }), values => {
@@ -242,18 +250,38 @@ function servicesOf(checks, publicChecks) {
 }
 
 /**
+ * An update keeps the readers of its thread. For example, the checks of two customers fail together, and the first
+ * note has named only one. Their card has both, but the update must not reach the page of the other.
+ * @param {NoteInfo} last the note that the update continues
+ * @param {PublicCheck[]} publicChecks
+ * @returns {string[]} the names of the checks that would take it to a further page
+ */
+function checksWithOtherReaders(last, publicChecks) {
+    const named = publicChecks.filter(({ id }) => last.all || last.checks.includes(id));
+    /** @param {PublicCheck} check a daemon of LEVEL_MIN names no pages, so any other check may add readers */
+    const pagesOf = ({ id, pages = [id] }) => pages;
+    const readers = new Set(named.flatMap(pagesOf));
+    return publicChecks.filter(check => pagesOf(check).some(page => !readers.has(page))).map(({ name }) => name);
+}
+
+/**
  * The daemon says which thread the note continues, and which further checks visitors see in that incident.
  * @param {Named[]} chosen
+ * @param {{isPicked?: boolean}} options false: the checks are those of a card, and not the author's own choice
  */
-export async function writeNote(chosen = []) {
+export async function writeNote(chosen = [], { isPicked = true } = {}) {
     const publicChecks = await list("ListPublicChecks");
     const checks = servicesOf(chosen, publicChecks);
     const [notes, together] =
         checks.length > 0 ? await call("FindThreads", { checks: checks.map(check => check.id) }) : [[], []];
     const names = [...new Set([...checks.map(check => check.name), ...together])].sort();
     const last = notes.pop();
-    if (last)
-        return continueThread(last, "", names);
+    if (last) {
+        const picked = isPicked ? checks.map(({ name }) => name) : [];
+        const others = checksWithOtherReaders(last, publicChecks);
+        const leftOut = names.filter(name => others.includes(name) && !picked.includes(name));
+        return continueThread(last, "", names.filter(name => !leftOut.includes(name)), leftOut);
+    }
     return openNoteForm(seen => ({
         title: "Write a note for customers",
         fields: [

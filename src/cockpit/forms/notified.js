@@ -29,8 +29,8 @@ function notifiedWidget(field, [alertIds, suppressedIds]) {
         const { name } = alert;
         const reason = inheritance(alert, values);
         const checked = Boolean(reason || named.has(name)) && !suppressed.has(name);
-        const remarks =
-            [reason, alert.after !== "0s" && `after ${shortDuration(alert.after)}`, alert.disabled && "disabled"];
+        const remarks = [reason, alert.customer && "customer",
+            alert.after !== "0s" && `after ${shortDuration(alert.after)}`, alert.disabled && "disabled"];
 
         function oninput() {
             named.delete(name);

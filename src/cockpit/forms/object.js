@@ -11,6 +11,7 @@ import { guardEdit, readRemovalEffects } from "./effects.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlines } from "./headlines.js";
 import { withOneListOfAlerts } from "./notified.js";
+import { savingOnto } from "./revision.js";
 import { withTimeZone } from "./schedule.js";
 
 /** @typedef {import("./form.js").Form} Form */
@@ -120,17 +121,17 @@ export async function reportSaved(form, text, version, edit) {
  */
 export async function editObject(noun, read, editAgain, maySave, { pageFields = [], remark = () => "" } = {}) {
     const row = await read();
-    let revision = row.revision;
     const form = openForm({
         title: `Edit ${row.name}`,
         fields: noun === "Page" ? pageFields : await formFieldsOf(noun, row),
         values: row,
         verb: "Save",
-        submit: () => save().catch(rebaseOnConflict),
+        submit: savingOnto(row, read, save),
     });
-    const mayEdit = guardEdit(form, "configure", `Edit${noun}`, row.id);
+    const mayEdit = guardEdit(form, "configure", `Edit${noun}`, row.id, "owner" in row && Boolean(row.owner));
 
-    async function save() {
+    /** @param {T} shown */
+    async function save({ revision }) {
         if (Object.keys(form.changes()).length === 0)
             return true;
         if (!await mayEdit() || !await maySave(form, row))
@@ -138,16 +139,6 @@ export async function editObject(noun, read, editAgain, maySave, { pageFields = 
         const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
         await reportSaved(form, `Saved ${form.values().name ?? row.name}.${remark()}`, version, editAgain);
         return true;
-    }
-
-    /** @param {Error} error */
-    async function rebaseOnConflict(error) {
-        if (error.name === "org.quptime1.Error.Conflict") {
-            const current = await read();
-            revision = current.revision;
-            form.rebase(current);
-        }
-        throw error;
     }
 
     return form;

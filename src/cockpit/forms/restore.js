@@ -3,13 +3,15 @@
 
 import { needsRoot } from "../access.js";
 import { isEmpty } from "../checks.js";
-import { QUCTL, announceEdit, call, spawn } from "../host.js";
+import { QUCTL, announceEdit, call, readProperties, spawn } from "../host.js";
+import { surroundings } from "../surroundings.js";
 import { outputOf } from "../surroundings/process.js";
 import { el } from "../ui/dom.js";
-import { callout } from "../ui/parts.js";
+import { button, callout } from "../ui/parts.js";
 import { countText, sentenceOf, timeText } from "../ui/words.js";
-import { openForm } from "./form.js";
+import { closingForm, openForm } from "./form.js";
 import { demand, offerToServe } from "./node.js";
+import { editAddress } from "./own-address.js";
 import { fileField, upload } from "./upload.js";
 
 const FILE_NAME = "the file"; // as the messages of quctl call it
@@ -37,6 +39,16 @@ function describe(file, { created, differences, warnings }) {
     ];
 }
 
+/** The backup has the address of the old host. The restore has succeeded by now, so this never fails. */
+async function offerNewAddress() {
+    const { CockpitUrl: old } = await readProperties().catch(() => ({ CockpitUrl: "" }));
+    const { address } = surroundings;
+    if (!old || old.replace(/\/$/, "") === address)
+        return null;
+    return closingForm(callout("notice", `Messages still link to ${old}, but this page is at ${address}.`,
+        button("Change the address", () => editAddress(address))));
+}
+
 /** @param {string[]} warnings @param {import("./form.js").Form} follows */
 async function showRestored(warnings, follows) {
     openForm({
@@ -44,6 +56,7 @@ async function showRestored(warnings, follows) {
         title: "The backup is restored",
         intro: el("div", { class: "stack" },
             el("p", {}, "If no node has an address of the old nodes, give each server and job its new URL."),
+            await offerNewAddress(),
             await offerToServe(),
             warnings.map(text => callout("notice", text))),
         verb: "Done",
@@ -61,7 +74,8 @@ export function restoreBackup() {
     /** @type {{restore: () => Promise<void>, discard: () => unknown}?} */
     let previewed = null;
     let nInputs = 0;
-    let hasBegun = false; // a restore that fails halfway can be repeated
+    /** @type {File?} a restore that fails halfway can be repeated, but only with the same file */
+    let begunWith = null;
 
     /** @param {File} file @param {string[]} options */
     async function preview(file, options) {
@@ -73,7 +87,7 @@ export function restoreBackup() {
             const plan = await runRestore(uploaded.directory, ["--dry-run", ...options]);
             if (nInputs !== nInputsBefore)
                 throw new Error("The form has changed meanwhile. Preview it again.");
-            previewed = { restore: () => restore(uploaded.directory, options), discard: uploaded.discard };
+            previewed = { restore: () => restore(file, uploaded.directory, options), discard: uploaded.discard };
             form.showOutcome(describe(file, plan), []);
             form.mainButton.replaceChildren("Restore");
             form.cancelButton.focus(); // or a second Enter would restore
@@ -83,10 +97,10 @@ export function restoreBackup() {
         }
     }
 
-    /** @param {string} directory @param {string[]} options */
-    async function restore(directory, options) {
-        if (!hasBegun)
-            await demandEmpty().then(() => { hasBegun = true; });
+    /** @param {File} file @param {string} directory @param {string[]} options */
+    async function restore(file, directory, options) {
+        if (file !== begunWith)
+            await demandEmpty().then(() => { begunWith = file; });
         form.showOutcome(el("p", {}, "Restoring. This cannot be cancelled. Keep this page open."), []);
         const { warnings } = await runRestore(directory, ["--yes", ...options]).finally(announceEdit);
         form.close();

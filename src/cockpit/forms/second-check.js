@@ -87,7 +87,8 @@ function splitAlerts(alerts) {
  */
 export function secondCheckOf(page, row, alerts) {
     const { usualMs, slowMs } = responseTimes(page);
-    const { first, later } = splitAlerts(alerts.filter(alert => page.explanation.alerts.includes(alert.name)));
+    const { first, later } =
+        splitAlerts(alerts.filter(alert => !alert.customer && page.explanation.alerts.includes(alert.name)));
     const values = {
         name: `${row.name}-slow`,
         slower_than: usualMs > 0 ? limitOf(usualMs, row) : "",

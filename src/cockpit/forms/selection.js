@@ -24,6 +24,12 @@ const TIMES = ["interval", "timeout"];
 /** @param {string} field @param {string} text */
 const refusal = (field, text) => Object.assign(new Error(text), { field });
 
+/** @param {Check[]} checks */
+function ownersBlock(checks) {
+    const owned = checks.filter(check => check.owner);
+    return owned.length > 0 && callout("notice", `A pipeline manages ${namesText(owned)}, and will undo this change.`);
+}
+
 /** @param {CheckName[]} checks @param {CheckName[]} others */
 const without = (checks, others) => checks.filter(check => !others.some(other => other.id === check.id));
 
@@ -33,8 +39,11 @@ export async function addTag(checks, changeSelected) {
     const ids = new Set(checks.map(check => check.id));
     const form = openForm({
         title: `Add a tag to ${countText(checks.length, "check")}`,
-        intro: el("p", {}, "Alerts, maintenance and status pages that select this tag then apply to " +
-            `${namesText(checks)}.`),
+        intro: [
+            el("p", {}, "Alerts, maintenance and status pages that select this tag then apply to " +
+                `${namesText(checks)}.`),
+            ownersBlock(checks),
+        ],
         fields: [{ name: "tag", label: "Tag", input: "line", required: true }],
         verb: "Add",
         async submit({ tag }) {
@@ -78,6 +87,7 @@ export async function changeInterval(checks, changeSelected) {
             el("p", {}, `This changes ${namesText(probed)}. The timeout must not be longer than the interval. ` +
                 "If a field stays empty, each check keeps its value."),
             others.length > 0 && el("p", {}, `Not probed, and so left alone: ${namesText(others)}.`),
+            ownersBlock(probed),
         ],
         fields: times.map(field => ({ ...field, section: "", placeholder: "Unchanged" })),
         verb: "Save",

@@ -6,7 +6,7 @@ import { addAlert, copyAlert, editAlert, testAlert } from "../forms/alert.js";
 import { removeObject, setEnabled } from "../forms/object.js";
 import { el } from "../ui/dom.js";
 import { badge, button, card, emptyState, item, toneOf } from "../ui/parts.js";
-import { shortDuration } from "../ui/words.js";
+import { periodText, shortDuration } from "../ui/words.js";
 import { problemsOf, problemText } from "./problems.js";
 
 /** @param {AlertInfo} alert */
@@ -16,8 +16,18 @@ function description(alert) {
         alert.smtp_to.join(", ") || alert.command || alert.endpoint,
         alert.after !== "0s" && `after ${shortDuration(alert.after)}`,
         alert.hours && `${alert.hours} for ${shortDuration(alert.hours_for)}`,
+        alert.turn && `turn ${alert.turn}`,
         alert.report !== "off" && `${alert.report} report`,
     ].filter(Boolean).join(" · ");
+}
+
+/** @param {AlertInfo} alert */
+function nextPeriods({ periods = [] }) { // a daemon of the last release has none
+    const [current, next] = periods[0]?.active ? periods : [undefined, periods[0]];
+    return [
+        current && el("p", { class: "small good" }, `Current period: ${periodText(current.from, current.until)}`),
+        next && el("p", { class: "small dim" }, `Next period: ${periodText(next.from, next.until)}`),
+    ];
 }
 
 /** @param {AlertInfo} alert @param {Problem[]} problems */
@@ -26,9 +36,11 @@ function row(alert, problems) {
     const content = [
         el("b", {}, alert.name),
         alert.default && badge("all checks"),
+        alert.customer && badge("customer"),
         alert.tags.map(tag => badge(tag)),
         alert.disabled && badge("disabled", "notice"),
         el("p", { class: "small dim" }, description(alert)),
+        nextPeriods(alert),
         problems.map(problem => el("p", { class: `small ${toneOf(problem.severity)}` }, problemText(problem))),
     ];
     return item(alert.id, null, content,

@@ -129,7 +129,8 @@ async function tellCustomers(card) {
     const past = card.down === 0 && !card.thread ? await readOutages(card, published) : [];
     if (past.length > 0)
         return explainOutages(past);
-    return writeNote(down.length > 0 ? down : published); // the daemon adds the rest of their incident
+    // The daemon adds the rest of their incident.
+    return writeNote(down.length > 0 ? down : published, { isPicked: false });
 }
 
 /** @param {Card} card */

@@ -17,7 +17,7 @@ import { cached } from "../past.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { actions, badge, button, callout, emptyState, entry, toneOfCheck, withLinks } from "../ui/parts.js";
-import { shortDuration } from "../ui/words.js";
+import { millisecondsOf, secondsText, shortDuration } from "../ui/words.js";
 import { incidentCards } from "./cards.js";
 import { detailCards } from "./check-details.js";
 import { pastCards, readPast } from "./check-past.js";
@@ -113,6 +113,22 @@ function witnesses({ check, explanation, nodes }) {
     return nodes.length > 1 && check.type !== "beat" && names.length > 0 && entry("Seen by", [names.join(", ")]);
 }
 
+/** @param {ExplainedVote} vote */
+function hasRefusedLogin({ reason }) {
+    return reason?.kind === "token-refused" || reason?.kind === "login-refused";
+}
+
+/** Which step has failed on each node, and when it logs in again. @param {ExplainedVote[]} votes */
+function loginLines(votes) {
+    return votes.filter(vote => vote.counts && (vote.failed_step ?? "none") !== "none").map(vote => {
+        const seconds = Math.floor(millisecondsOf(vote.next_login_in) / 1000);
+        const step = vote.failed_step === "login" ? "The login" : "The request after the login";
+        const place = votes.length > 1 ? ` on ${vote.name}` : "";
+        const next = seconds > 0 ? `The next login is in ${secondsText(seconds)}.` : "The next probe logs in again.";
+        return `${step} has failed${place}. ${next}`;
+    });
+}
+
 /** @param {CheckPage} page @param {Why} why @param {Card | undefined} card */
 function facts(page, why, card) {
     const { check, explanation, second } = page;
@@ -125,7 +141,9 @@ function facts(page, why, card) {
     return el("dl", {},
         isLeftToCard(explanation, card) && witnesses(page),
         entry("Voters", explanation.voters_note ? [explanation.voters_note] : []),
-        entry("Not reached yet", explanation.down_needs_all ? ["DOWN needs a failure on every node."] : []),
+        entry(explanation.votes.some(hasRefusedLogin) ? "No login yet" : "Not reached yet",
+            explanation.down_needs_all ? ["DOWN needs a failure on every node."] : []),
+        entry("Login", loginLines(explanation.votes)),
         alertFacts(why, card),
         entry("On hold", holds.length > 0 ? [[check.screen_held, ...reasons].join(": ")] : []),
         entry("When slow", second ? [el("a", { href: addressOfCheck(second.id) }, second.name)] : []),

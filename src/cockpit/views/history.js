@@ -7,7 +7,7 @@ import { cached, readIncidents } from "../past.js";
 import { el } from "../ui/dom.js";
 import { actions, alignedPercent, badge, button, card, chip, choice, emptyState, table } from "../ui/parts.js";
 import { saveFile } from "../ui/save-file.js";
-import { clockText, countText, dayText, secondsText } from "../ui/words.js";
+import { clockText, countText, dayText, millisecondsText, secondsText } from "../ui/words.js";
 import { incidentRow, incompleteHistory } from "./incidents.js";
 
 const MONTHS_OFFERED = 24;
@@ -108,13 +108,15 @@ function reportCells(row) {
         row.longest > 0 && secondsText(row.longest, row.at_least),
         row.maintenance > 0 && secondsText(row.maintenance),
         row.unstable > 0 && secondsText(row.unstable),
+        row.response_ms ? millisecondsText(row.response_ms) : "",
     ];
 }
 
 /** @param {string} month @param {Report[]} rows */
 function reportTable(month, rows) {
     const worstFirst = [...rows].sort((a, b) => Number(a.node) - Number(b.node) || b.down - a.down);
-    const titles = ["Check", "Availability", "Observed", "Incidents", "Down", "Longest", "Maintenance", "Unstable"];
+    const titles = ["Check", "Availability", "Observed", "Incidents", "Down", "Longest", "Maintenance", "Unstable",
+        "Mean response"];
     if (rows.length === 0)
         return emptyState("No report", "Nothing is recorded in this month.");
     return [
