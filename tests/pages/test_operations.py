@@ -106,13 +106,14 @@ def purge(node):
 def back_up_and_restore(hosts, page, recovery):
     alpha, now = hosts.alpha, int(time.time())
     report = f"quctl report --since @{now - 86400} --until @{now}"
+    csv = f"{report} --csv | sed 's/,[^,]*$//'"  # a backup has no response times
     alpha.sh(f"""set -e
         quctl page add public --checks website
         quctl maintenance start website --at @{now + 86400} --announce "We move."
         quctl note add "We are working on it." website --title "The site is slow" """)
     wait_for("the recorded time", lambda: time.strftime("to %F %T", time.gmtime(now)) in alpha.sh(f"TZ=UTC {report}"),
              90, every=1)
-    feed, figures = wait_for("a complete page", lambda: published(alpha)), alpha.sh(f"{report} --csv")
+    feed, figures = wait_for("a complete page", lambda: published(alpha)), alpha.sh(csv)
     assert len(feed) >= 4, feed
 
     hosts.run(page.take("Back up"))
@@ -134,7 +135,7 @@ def back_up_and_restore(hosts, page, recovery):
     figures = re.sub(r"(?m)^((alpha|bravo|charlie),.*),false$", r"\1,true", figures)  # the old nodes are removed
     for node in alpha, hosts.charlie:
         wait_for("the old feed", lambda: feed <= published(node), 60, every=1)
-        wait_for("the old report", lambda: node.sh(f"{report} --csv") == figures, 60, every=1)
+        wait_for("the old report", lambda: node.sh(csv) == figures, 60, every=1)
     assert "alpha (removed node)" in alpha.sh(report)
     alpha.sh("quctl page remove public && quctl maintenance remove website")
 

@@ -51,6 +51,10 @@ def escalate(hosts):
         ladder = r"(?s)ops after 5m.*sms after 10m.*manager after 30m"
         wait_for("the ladder", lambda: re.search(ladder, hosts.bravo.quctl("why", "db").stdout), 60)
         hosts.run(page.take("Keep quiet at night"))
+        assert hosts.run(page.take("Take turns")).count("periods ") == 2
+        hosts.alpha.quctl("alert", "edit", "sms", "--hours", "")
+        hosts.alpha.quctl("alert", "edit", "ops", "--hours", "Mon..Fri 08:00 Europe/Berlin", "--hours-for", "10h",
+                          "--turn", "")
         assert "manager after 30m" in hosts.run(page.take("Why was I woken?"))
         hosts.run(page.take("A target that fails some of its requests"))
         wait_for("the setting", lambda: re.search(r"unstable: \W?off", hosts.alpha.quctl("config", "show").stdout))

@@ -125,6 +125,7 @@ def test_web():
             hosts.alpha.sh(f"install -D -m 644 /dev/stdin {EXAMPLES}/{name}",
                            input=(ROOT / "docs" / "examples" / name).read_text())
         page.take("Serve from several nodes")  # test_address.py runs it
+        page.take("A page with a password")  # test_customers.py runs it
         beat = follow_the_pages(hosts, page)
         assert_all_three_work(hosts, beat)
         assert_down_links_to_the_check(hosts)
