@@ -16,8 +16,13 @@ import harness
 COMMAND = """exec chromium-headless-shell --no-sandbox --disable-gpu --disable-dev-shm-usage --no-proxy-server \
     --host-resolver-rules='MAP nas.test 127.0.0.1' \
     --hide-scrollbars --force-prefers-reduced-motion --remote-debugging-pipe --user-data-dir="$0" 3<&0 4<&0"""
+NAVIGATION_ERRORS = ("Inspected target navigated or closed", "Execution context was destroyed.")
 KEY_CODES = {"Backspace": 8, "Tab": 9, "Enter": 13, "Escape": 27, " ": 32, "ArrowDown": 40, "Home": 36,
              "ArrowLeft": 37, "ArrowRight": 39, "PageUp": 33}
+
+
+class Navigated(harness.Failure):
+    """The tab has left the document before the script there could answer."""
 
 
 class Browser:
@@ -71,7 +76,8 @@ class Browser:
                 self.exceptions.append(json.dumps(message["params"]))
             elif message.get("id") == self.last_id:
                 if "error" in message:
-                    raise harness.Failure(f"{method}: {message['error']}")
+                    has_left = message["error"]["message"] in NAVIGATION_ERRORS
+                    raise (Navigated if has_left else harness.Failure)(f"{method}: {message['error']}")
                 return message["result"]
         raise EOFError("Chromium has ended")
 

@@ -4,7 +4,7 @@
 import json
 import secrets
 
-from browser import Browser
+from browser import Browser, Navigated
 from harness import Failure, wait_for
 from page import Page
 
@@ -33,6 +33,13 @@ PRELUDE = """
     const property = value => typeof value == "boolean" ? "checked" : "value";
     const typed = (name, value) => value.join?.(input(name).rows ? "\\n" : ", ") ?? value.credential ?? value;
 """
+FIND_TARGET = """
+    const target = [...scope.querySelectorAll("a, button:not([aria-busy]), label, summary")].find(element =>
+        element.innerText == label && (!row || element.closest(".item")?.querySelector("b").innerText == row));
+    target.scrollIntoView({ block: "center" });
+    const [box] = target.getClientRects();
+    if (!target.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)))
+        return false;"""
 
 
 def start_cockpit(node):
@@ -84,8 +91,11 @@ class CockpitPage(Browser):
         return self.evaluate(f"({function})({json.dumps(variables)})")
 
     def until(self, script, **variables):
+        return self.wait_for(str(variables or script), lambda: self.run(script, **variables))
+
+    def wait_for(self, what, condition):
         try:
-            return wait_for(str(variables or script), lambda: self.run(script, **variables), PATIENCE_SECONDS)
+            return wait_for(what, condition, PATIENCE_SECONDS)
         except Failure as failure:
             raise Failure(f"{failure}\nThe page says:\n{self.text()}\n{self.exceptions}") from None
 
@@ -111,16 +121,15 @@ class CockpitPage(Browser):
 
     def click(self, label, row=""):
         """Fails if the element is covered or outside the screen. row: the name in bold beside it."""
-        self.until("""
-            const target = [...scope.querySelectorAll("a, button:not([aria-busy]), label, summary")].find(element =>
-                element.innerText == label && (!row || element.closest(".item")?.querySelector("b").innerText == row));
-            target.scrollIntoView({ block: "center" });
-            const [box] = target.getClientRects();
-            if (!target.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)))
-                return false;
-            target.focus();
-            target.click();
-            return true;""", label=label, row=row)
+        def attempt():
+            if not self.run(FIND_TARGET + "return true;", label=label, row=row):
+                return False
+            try:
+                return self.run(FIND_TARGET + "target.focus(); target.click(); return true;", label=label, row=row)
+            except Navigated:  # by this click, because the target was there just now
+                return True
+
+        self.wait_for(str({"label": label, "row": row}), attempt)
 
     def follow(self, link):
         """As from a mail, in a browser that is logged in."""
