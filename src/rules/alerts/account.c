@@ -381,7 +381,7 @@ usec_t account_awaits_probe(Holds *holds, const Incident *incident, const Check 
  *
  * A new outage is dated back to its period, because the verdict on its dependency may come seconds after its
  * own. An older outage is not: an edit may have added the check to the window just now, and the time before
- * that edit was not planned. */
+ * that edit was not planned. Nor was the time before a window was added. */
 static TimeClass present_class(
                 Holds *holds, const Incident *incident, const Check *check, usec_t *ret_since) {
         const Period *period =
@@ -392,7 +392,7 @@ static TimeClass present_class(
         *ret_since = holds->now;
         if (period) {
                 if (age < HISTORY_BACKDATE_MAX_SEC * USEC_PER_SEC)
-                        *ret_since = period->start;
+                        *ret_since = MAX(period->start, period->covers_from);
                 return TIME_MAINTENANCE;
         }
         if (!blind)

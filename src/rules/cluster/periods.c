@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "cluster/changed-checks.h"
 #include "cluster/hosts.h"
+#include "model/level.h"
 
 GPtrArray *periods_of(const Value *value, const char *window_id) {
         GPtrArray *periods = g_ptr_array_new();
@@ -95,6 +96,14 @@ static const Period *announced_period(const Value *value, const Maintenance *bef
         return value_object(value, RECORD_PERIOD, id);
 }
 
+/* As in the history, a window does not claim the time before its commit. old: NULL if the period is new. */
+static usec_t covers_from(const Value *value, const Period *period, const Period *old, usec_t now) {
+        if (old && old->all == period->all && object_field_equal(object_field(&period_type, "checks"), old, period) &&
+                        object_field_equal(object_field(&period_type, "tags"), old, period))
+                return old->covers_from;
+        return period->start < now && value_level(value) >= LEVEL_2_1 ? now : 0;
+}
+
 static void put(const Value *value, const Maintenance *before, const Maintenance *window, usec_t start,
                 usec_t end, usec_t now, Delta *delta) {
         g_autoptr(GPtrArray) ids = g_ptr_array_new();
@@ -117,6 +126,7 @@ static void put(const Value *value, const Maintenance *before, const Maintenance
         }
         g_ptr_array_add(ids, NULL);
         period.checks = (char **) ids->pdata;
+        period.covers_from = covers_from(value, &period, old, now);
         date_announcement(&period, announced_period(value, before, window, old), window, before, now);
         if (!period_equal(&period, old))
                 delta_put_object(delta, RECORD_PERIOD, period_copy(&period));

@@ -11,6 +11,7 @@
 #include "cluster/plan.h"
 #include "cluster/public-checks.h"
 #include "config/validate.h"
+#include "model/level.h"
 #include "wire/codec.h"
 
 static bool is_acceptable(Plan *plan, const StatusNote *note) {
@@ -131,6 +132,7 @@ bool plan_note(Plan *plan) {
                 g_free(note->id);
                 note->id = plan->next_id(plan->userdata);
                 note->keeps_ids = true;
+                note->keeps_steps = value_level(plan->value) >= LEVEL_2_1;
         }
         if (!text_is_set(note->thread)) {
                 g_free(note->thread);

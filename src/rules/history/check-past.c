@@ -99,7 +99,8 @@ static unsigned add_incident(Reader *reader, const HistoryEvent *event) {
                 .began_earlier = reader->at <= from ||
                                  (event->incident &&
                                                  (int64_t) (event->incident->since / USEC_PER_SEC) < from),
-                .keeps_ids = event->keeps_ids,
+                .keeps_ids = event->keeps_ids || event->keeps_steps,
+                .keeps_steps = event->keeps_steps,
                 .outages = g_ptr_array_new_with_free_func(past_outage_free),
                 .cause = g_strdup(event->detail),
                 .target_changes = g_strdup(event->target_changes),
@@ -199,6 +200,7 @@ static void begin_outage(const Reader *reader, PastIncident *incident) {
         *outage = (PastOutage){
                 .time = { is_first ? incident->time.start : state_start(reader), TIME_OPEN },
                 .found = is_first ? incident->found : reader->at,
+                .found_in = reader->last,
                 .cause = g_strdup(is_first ? incident->cause : reader->now.cause),
         };
         g_ptr_array_add(incident->outages, outage);
@@ -209,6 +211,7 @@ static void end_outage(const Reader *reader, PastIncident *incident) {
         PastOutage *outage = incident->outages->pdata[incident->outages->len - 1];
 
         incident->time.end = outage->time.end = reader->at;
+        outage->ended_in = reader->last;
         incident->has_recovered = outage->has_recovered = reader->now.state == CHECK_UP;
         outage->n_causes = incident->later_causes ? g_strv_length(incident->later_causes) : 0;
 }

@@ -15,6 +15,8 @@
 typedef struct PastOutage {
         Interval time;
         int64_t found;      /* its verdict */
+        uint64_t found_in;  /* the number of that entry */
+        uint64_t ended_in;  /* likewise, of its end */
         bool has_recovered; /* as in PastIncident */
         char *cause;
         unsigned n_causes;   /* how many later causes its incident had when it ended */
@@ -29,7 +31,8 @@ typedef struct PastIncident {
         int64_t found;        /* the verdict on its first outage */
         bool began_earlier;   /* than the entries that were read */
         bool has_recovered;   /* it ended because the check was up, not because the monitoring ended */
-        bool keeps_ids;       /* as in HistoryEvent */
+        bool keeps_ids;       /* this and the next: as in HistoryEvent */
+        bool keeps_steps;
         bool found_late;      /* onset_is_late() */
         GPtrArray *outages;   /* of PastOutage, oldest first */
         char *cause;          /* of its first outage */

@@ -10,6 +10,7 @@
 #include "cluster/periods.h"
 #include "history/told-causes.h"
 #include "model/evidence.h"
+#include "model/level.h"
 #include "model/stored-reasons.h"
 
 #define EVENT_OVERHEAD_BYTES 64 /* names of members, numbers and signs */
@@ -198,7 +199,8 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
                 give_reasons(&event, &check_status_type, status);
                 changes = incident ? target_changes_text(incident->transition->changes) : NULL;
                 event.target_changes = changes;
-                event.keeps_ids = true;
+                event.keeps_steps = value_level(value) >= LEVEL_2_1;
+                event.keeps_ids = !event.keeps_steps; /* for a node of LEVEL_MIN */
                 event.lead = lead;
                 event.onset = onset_of(incident);
                 event.since = excuse.period ? MAX((uint64_t) excuse.time.start, excused_from - lead) : 0;

@@ -51,7 +51,7 @@ typedef enum HistoryEventKind {
          * unstable_since, unstable_until, dates_mark, uplink and detail (the reason). check, removed: it was
          * removed. If it returns, it is unknown and not blind. */
         HISTORY_CHECK,
-        /* check, state; if it is down also incident, detail, keeps_ids and onset. A check
+        /* check, state; if it is down also incident, detail, keeps_steps and onset. A check
          * is unknown before its first one. An outage began `lead` seconds before the entry, but not before
          * the previous state. With since and until, an excuse covers that time, up to the next such
          * event. If this event or the removal of a check ends an outage, that was blind from `since`. */
@@ -126,6 +126,7 @@ typedef struct HistoryEvent {
         /* On pages, the ID of its incident does not depend on the order of the services. Outages without
          * this keep the IDs that readers have seen. */
         bool keeps_ids;
+        bool keeps_steps; /* implies that; on pages, its incident only gains steps (page/course.h) */
         /* CheckStatus.unstable_since, in microseconds: the key of its mark "unstable"; 0: it has none */
         usec_t unstable_since;
         /* The last failed probe of that mark while it is settling, or of the mark that this event ends.

@@ -215,6 +215,7 @@ typedef struct Period {
         bool all;
         usec_t start;
         usec_t end; /* excluded */
+        usec_t covers_from; /* when it was added or got other checks, if that was after its start; or 0 */
         char *reason;
         /* Only if its window has a public text: since when, and when that text or the end last changed. */
         usec_t announced;

@@ -75,10 +75,22 @@ static const Field update_fields[] = {
         FIELD(PageUpdate, status, FIELD_STRING),
         FIELD(PageUpdate, impact, FIELD_STRING),
         FIELD(PageUpdate, text, FIELD_STRING, .flags = FIELD_TEXT),
+        FIELD(PageUpdate, title, FIELD_STRING),
         FIELD(PageUpdate, keeps_state, FIELD_BOOL),
         FIELD(PageUpdate, settled, FIELD_BOOL),
 };
 const ObjectType page_update_type = OBJECT_TYPE(PageUpdate, "update", update_fields);
+
+DEFINE_STRTAB(page_step_kind, PageStepKind, "note", "early-note", "down", "down-again", "up", "unobserved");
+
+static const Field step_fields[] = {
+        FIELD(PageStep, id, FIELD_STRING),
+        FIELD(PageStep, kind, FIELD_ENUM, .names = &page_step_kind_table),
+        FIELD(PageStep, service, FIELD_STRING),
+        FIELD(PageStep, at, FIELD_TIME),
+        FIELD(PageStep, status, FIELD_STRING),
+};
+const ObjectType page_step_type = OBJECT_TYPE(PageStep, "step", step_fields);
 
 static const Field former_label_fields[] = {
         FIELD(PageFormerLabel, service, FIELD_STRING),
@@ -102,6 +114,7 @@ static const Field incident_fields[] = {
         FIELD(PageIncident, locations, FIELD_UINT),
         FIELD(PageIncident, outages, FIELD_LIST, .object = &page_outage_type),
         FIELD(PageIncident, updates, FIELD_LIST, .object = &page_update_type),
+        FIELD(PageIncident, steps, FIELD_LIST, .object = &page_step_type),
         FIELD(PageIncident, not_in_feed, FIELD_BOOL),
         FIELD(PageIncident, former_labels, FIELD_LIST, .object = &page_former_label_type),
 };

@@ -92,10 +92,32 @@ typedef struct PageUpdate {
         char *status;  /* a name of NoteStatus */
         char *impact;  /* a name of NoteImpact; empty: the thread has stated none */
         char *text;
+        char *title;      /* only if neither the title of the incident nor the text has it */
         bool keeps_state; /* as in StatusNote */
         bool settled;     /* its services are well again, and other notes say how the incident stands */
 } PageUpdate;
 DECLARE_OBJECT(PageUpdate, page_update);
+
+typedef enum PageStepKind {
+        STEP_NOTE,
+        STEP_EARLY_NOTE, /* it says "resolved" while a service is down */
+        STEP_DOWN,
+        STEP_DOWN_AGAIN,
+        STEP_UP,
+        STEP_UNOBSERVED, /* the monitoring stopped while the service was down */
+        _PAGE_STEP_KIND_MAX
+} PageStepKind;
+DECLARE_STRTAB(page_step_kind, PageStepKind);
+
+/* A note, or what happened to one service. No later event changes it. */
+typedef struct PageStep {
+        char *id; /* of a note: that of its PageUpdate */
+        PageStepKind kind;
+        char *service; /* ID; a note has none */
+        usec_t at;
+        char *status; /* a name of NoteStatus: how the incident stood after this step */
+} PageStep;
+DECLARE_OBJECT(PageStep, page_step);
 
 /* The name that a service had at the last step of an incident. */
 typedef struct PageFormerLabel {
@@ -121,6 +143,7 @@ typedef struct PageIncident {
         uint64_t locations;
         GPtrArray *outages;       /* of PageOutage */
         GPtrArray *updates;       /* of PageUpdate, newest first */
+        GPtrArray *steps;         /* of PageStep, newest first; empty: it began before LEVEL_2_1 */
         bool not_in_feed;         /* its entry might differ from the one that readers have seen */
         GPtrArray *former_labels; /* of PageFormerLabel: its entry in the feed keeps these */
 } PageIncident;
@@ -149,6 +172,11 @@ DECLARE_OBJECT(PageMaintenance, page_maintenance);
 /* For one of PageData.called_off. Otherwise the work was completed early. */
 static inline bool page_maintenance_is_cancelled(const PageMaintenance *work) {
         return work->changed < work->from;
+}
+
+/* Likewise. Cancelled work keeps the end that was planned. */
+static inline usec_t page_maintenance_end(const PageMaintenance *work) {
+        return page_maintenance_is_cancelled(work) ? work->until : MIN(work->until, work->changed);
 }
 
 typedef struct PageData {

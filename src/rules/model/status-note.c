@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/status-note.h"
+#include "model/level.h"
 
 #include "base/limits.h"
 
@@ -38,10 +39,12 @@ static const Field fields[] = {
         FIELD(StatusNote, keeps_state, FIELD_BOOL),
         FIELD(StatusNote, keeps_others, FIELD_BOOL),
         FIELD(StatusNote, keeps_ids, FIELD_BOOL, .flags = FIELD_INTERNAL),
-#define N_INFO_FIELDS 3
+        FIELD(StatusNote, keeps_steps, FIELD_BOOL, .flags = FIELD_INTERNAL, .since = LEVEL_2_1),
+#define N_INFO_FIELDS 4
         FIELD(NoteInfo, at, FIELD_TIME),
         FIELD(NoteInfo, edited, FIELD_TIME),
         FIELD(NoteInfo, leaves_open, FIELD_BOOL),
+        FIELD(NoteInfo, entry, FIELD_UINT, .flags = FIELD_INTERNAL),
 };
 const ObjectType note_info_type = OBJECT_TYPE(NoteInfo, "note", fields);
 const ObjectType status_note_type = {

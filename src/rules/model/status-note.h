@@ -38,6 +38,7 @@ typedef struct StatusNote {
         /* Set by the master. A stored note may lack it: its thread has replaced the IDs of its outages, and
          * keeps those that readers have seen. */
         bool keeps_ids;
+        bool keeps_steps;   /* likewise; as in HistoryEvent */
         char *newer_status; /* Field.newer */
 } StatusNote;
 DECLARE_OBJECT(StatusNote, status_note);
@@ -59,5 +60,6 @@ typedef struct NoteInfo {
         usec_t at;        /* CLOCK_REALTIME */
         usec_t edited;    /* 0: never */
         bool leaves_open; /* it resolves a part of its thread, and another part was still open */
+        uint64_t entry;   /* its number in the history */
 } NoteInfo;
 DECLARE_OBJECT(NoteInfo, note_info);

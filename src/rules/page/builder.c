@@ -34,6 +34,7 @@ static void outage_free(void *p) {
         g_free(outage->id);
         g_free(outage->incident_id);
         g_array_unref(outage->pauses);
+        g_array_unref(outage->spells);
         g_free(outage);
 }
 
@@ -188,6 +189,7 @@ PageBuilder *page_builder_new(const Page *page, const PagePresent *present) {
         builder->outages_from = builder->range.start - PAGE_MARGIN_SEC;
         builder->look = page_look_of(page, shown);
         builder->is_before_upgrade = value_level(present->value) < LEVEL_2_0;
+        builder->keeps_steps = value_level(present->value) >= LEVEL_2_1;
         builder->sources = g_ptr_array_new_with_free_func(source_free);
 
         for (unsigned i = 0; i < shown->len; i++) {
@@ -285,17 +287,22 @@ static void set_days(const PageBuilder *builder, PageService *service, const GAr
         }
 }
 
+static char *outage_id(const Source *source, const HistoryIncident *key, int64_t start) {
+        return public_id("%s %s %" G_GUINT64_FORMAT, source->service->id, key && key->id ? key->id : "",
+                        key ? key->since : (usec_t) start);
+}
+
 static Outage *add_outage(Source *source, const HistoryIncident *key, int64_t start) {
         Outage *outage = g_new0(Outage, 1);
 
         outage->source = source;
-        outage->id = public_id("%s %s %" G_GUINT64_FORMAT, source->service->id,
-                        key && key->id ? key->id : "", key ? key->since : (usec_t) start);
+        outage->id = outage_id(source, key, start);
         outage->incident_id = key ? g_strdup(key->id) : NULL;
         outage->keeps_ids = true;
         outage->start = start;
         outage->time = (Interval){ start, TIME_OPEN };
         outage->pauses = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Interval));
+        outage->spells = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(DownSpell));
         g_ptr_array_add(source->outages, outage);
         return outage;
 }
@@ -361,6 +368,8 @@ static void set_outages(
                 const Segment *segment = &g_array_index(segments, Segment, i);
                 const bool is_outage = segment->kind == TIME_DOWN || is_false_alarm(segment, down);
 
+                if (segment->kind == TIME_MAINTENANCE)
+                        source->covered_until = segment->end;
                 if (!is_outage && outage)
                         add_other_time(outage, segment);
                 if (!is_outage || segment->incident >= list_length(past->incidents))
@@ -369,6 +378,7 @@ static void set_outages(
                         current = past->incidents->pdata[segment->incident];
                         outage = add_outage(source, current->key, start_of(current));
                         outage->keeps_ids = current->keeps_ids;
+                        outage->keeps_steps = current->keeps_steps;
                         outage->is_withdrawn = segment->is_withdrawn;
                         outage->at_least = i > 0 && segment[-1].kind == TIME_BLIND;
                         outage->unseen = outage->at_least ? (uint64_t) (segment->start - segment[-1].start)
@@ -379,6 +389,7 @@ static void set_outages(
                                 outage->time.start = MAX(segment->start, current->found);
                                 outage->lead = outage->time.start - segment->start;
                         }
+                        spells_read(outage, current, segments, i);
                 }
                 outage->at_least |= figures_lack_an_end(past, current) ||
                                     (i > 0 && segment[-1].kind == TIME_BLIND && !segment[-1].is_withdrawn);
@@ -453,17 +464,31 @@ void page_builder_set_notes(PageBuilder *builder, GPtrArray *notes) {
 
 /* The history lacks an open outage if the file cannot be read, or in its first second. Its timeline does not
  * show that a check was up during a window, or for less than a second. */
-static void follow_present(Source *source, int64_t now) {
+static void follow_present(const PageBuilder *builder, Source *source) {
         const unsigned n = source->outages->len;
-        const int64_t since = seconds_of(source->service->since);
+        const int64_t since = seconds_of(source->service->since), now = seconds_of(builder->data->at);
         Outage *last = n > 0 ? source->outages->pdata[n - 1] : NULL;
         const bool has_past = source->service->days;
+        g_autofree char *id = NULL;
 
         if (last && last->time.end == TIME_OPEN) {
                 if (since > seconds_of(source->open->since) && since > MAX(last->time.start, last->again))
                         last->again = since;
-        } else if (source->covered_since == TIME_OPEN || (!has_past && since < source->covered_since))
-                add_outage(source, source->open, since)->unseen = (uint64_t) MAX(now - since, 0);
+                return;
+        }
+        if (source->covered_since != TIME_OPEN && (has_past || since >= source->covered_since))
+                return;
+        id = outage_id(source, source->open, since);
+        if (last && !last->is_withdrawn && g_str_equal(last->id, id)) { /* a relapse */
+                add_down_time(last, &(PastIncident){ .time.end = TIME_OPEN },
+                                &(Segment){ .start = now, .end = now });
+                return;
+        }
+        /* In the second in which a window ends, the outage begins as the history will have it. */
+        last = add_outage(source, source->open, since);
+        last->time.start = MAX(since, source->covered_until);
+        last->unseen = (uint64_t) MAX(now - last->time.start, 0);
+        last->keeps_steps = builder->keeps_steps;
 }
 
 /* A window does not excuse an outage that began before it. The incident stays open, and the row agrees. */
@@ -478,7 +503,7 @@ static void uncover_open_outage(const Source *source) {
 PageData *page_builder_finish(PageBuilder *builder) {
         FOREACH (Source, source, builder->sources)
                 if (source->open) {
-                        follow_present(source, seconds_of(builder->data->at));
+                        follow_present(builder, source);
                         uncover_open_outage(source);
                 }
         planned_work_publish(builder);

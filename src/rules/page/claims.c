@@ -76,10 +76,24 @@ Interval note_reach(const NoteInfo *info, Claim claim) {
         return reach;
 }
 
+/* The outage as the author of the note saw it. Otherwise a relapse would take the note to another
+ * incident. */
+static Interval time_before(const NoteInfo *info, const Outage *outage) {
+        const DownSpell *spell = spell_known_at(outage, moment_of_note(info));
+
+        if (!info->note.keeps_steps)
+                return outage->time;
+        if (!spell)
+                return NO_SPAN;
+        return (Interval){ outage->time.start, spells_show_down(outage, moment_of_note(info))
+                                                               ? TIME_OPEN
+                                                               : MAX(spell->time.end, outage->time.start) };
+}
+
 bool note_claims(const NoteInfo *info, const Outage *outage, Claim claim) {
         if (claim == CLAIM_NAMED)
                 return names_incident(&info->note, outage);
-        return span_touches(note_reach(info, claim), outage->time) &&
+        return span_touches(note_reach(info, claim), time_before(info, outage)) &&
                note_names(&info->note, outage->source);
 }
 

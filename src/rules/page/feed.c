@@ -53,11 +53,11 @@ static void put_incident(Writer *out, View *view, const PageIncident *incident) 
 
         view->former_labels = incident->former_labels;
         steps = view_steps(view, incident);
-        for (unsigned i = 0; i < steps->len; i++) {
+        for (unsigned i = 0; i < steps->len; i += g_array_index(steps, Step, i).n_together) {
                 const Step *step = &g_array_index(steps, Step, i);
 
                 emit(&content, "<p><b>%s</b> %s", step->heading, view_time(view, step->at, FORM_FULL));
-                put_lines(&content, step->text, step->is_note);
+                put_lines(&content, view_step_text(view, step), step->is_note);
         }
         put_entry(out, view, view_text(view, "#i-%s", incident->id ?: ""),
                         view_incident_title(view, incident), incident->since, incident_updated(incident),

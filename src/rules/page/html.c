@@ -148,18 +148,21 @@ static void put_steps(Writer *out, View *view, const PageIncident *incident) {
         g_autoptr(GArray) steps = view_steps(view, incident);
 
         emit(out, "<ol class=\"notes\">");
-        for (unsigned i = 0; i < steps->len; i++) {
+        for (unsigned i = 0; i < steps->len; i += g_array_index(steps, Step, i).n_together) {
                 const Step *step = &g_array_index(steps, Step, i);
                 const char *at = view_time(view, step->at, FORM_DAY | FORM_CLOCK | FORM_ZONE);
 
-                emit(out, "<li><b>%s</b> <small>%s</small><p dir=\"%s\">", step->heading,
-                                step->edited > 0 ? SAY(view, "edited", "time", at) : at,
-                                direction(step->is_note));
+                emit(out, "<li><b>%s</b> <small>%s</small>", step->heading,
+                                step->edited > 0 ? SAY(view, "edited", "time", at) : at);
+                if (step->summary)
+                        emit(out, "<details id=\"t-%s\"><summary>%s</summary>",
+                                        step[step->n_together - 1].id ?: "", step->summary);
+                emit(out, "<p dir=\"%s\">", direction(step->is_note));
                 if (step->is_note)
-                        emit_with_links(out, step->text);
+                        emit_with_links(out, view_step_text(view, step));
                 else
-                        emit(out, "%s", step->text);
-                emit(out, "</p></li>");
+                        emit(out, "%s", view_step_text(view, step));
+                emit(out, step->summary ? "</p></details></li>" : "</p></li>");
         }
         emit(out, "</ol>");
 }
@@ -224,7 +227,9 @@ static void put_maintenance(Writer *out, View *view, const PageMaintenance *work
                                 SAY(view, work->from <= view->data->at ? "maintenance-now"
                                                                        : "maintenance-planned"));
         emit(out, "<h2>%s</h2>\n<p class=\"dim\">%s</p><p dir=\"auto\">", view_maintained(view, work),
-                        view_range(view, work->from, work->until, view->data->at));
+                        view_range(view, work->from,
+                                        is_called_off ? page_maintenance_end(work) : work->until,
+                                        view->data->at));
         emit_with_links(out, work->text);
         emit(out, "</p></div>\n");
 }

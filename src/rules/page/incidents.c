@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "history/grouping.h"
 #include "page/claims.h"
+#include "page/course.h"
 #include "page/notes.h"
 #include "page/sources.h"
 #include "page/view.h"
@@ -30,6 +31,7 @@ typedef struct Story {
         bool is_compared;       /* with the notes */
         usec_t since;           /* only once it is complete */
         bool begins_with_state; /* only once it is published: has_state_to_keep() of its oldest note */
+        bool keeps_steps;       /* likewise: all its notes and outages do */
 } Story;
 
 static void story_free(void *p) {
@@ -146,8 +148,16 @@ static Story *find_thread(const GPtrArray *stories, const Claimants *claimants, 
 /* ---- outages ---- */
 
 /* 0: the check was not up in between. */
-static int64_t first_end(const Outage *outage) {
+static int64_t first_pause(const Outage *outage) {
         return outage->pauses->len > 0 ? g_array_index(outage->pauses, Interval, 0).start : 0;
+}
+
+/* Its first recovery, or 0 if only Outage.time has that. The pauses lack one that came within a window. */
+static int64_t first_end(const Outage *outage) {
+        const DownSpell *first =
+                        outage->spells->len > 0 ? &g_array_index(outage->spells, DownSpell, 0) : NULL;
+
+        return outage->keeps_steps && first && first->has_recovered ? first->time.end : first_pause(outage);
 }
 
 /* When the service was known to be up after the outage. 0: not yet. */
@@ -243,10 +253,12 @@ static void share_notes(const Story *thread, unsigned first, Story *together) {
 static void take_outages(Story *thread, unsigned note, Story *together, Claim claim) {
         const NoteInfo *info = thread->notes->pdata[note];
         const bool has_id = note > 0 || thread->id;
+        const bool is_of_other_thread = together->heir && together->heir != thread;
 
-        if (together->heir == together ||
-                        (claim == CLAIM_NAMED && together->heir && together->heir != thread))
+        if (together->heir == together || (claim == CLAIM_NAMED && is_of_other_thread))
                 return; /* see join_earlier_thread() */
+        if (is_of_other_thread && info->note.keeps_steps)
+                return; /* readers have seen the steps of these outages there */
         if (claim == CLAIM_PRECEDES && has_id)
                 return; /* of the incidents that are over, a note means the last one */
         for (unsigned i = 0; i < together->outages->len; i++) {
@@ -385,7 +397,7 @@ static PageOutage public_outage(const Outage *outage) {
                 .until = usec_of(outage->time.end),
                 .again = (usec_t) outage->again * USEC_PER_SEC,
                 .unobserved = outage->unobserved,
-                .first_until = (usec_t) first_end(outage) * USEC_PER_SEC,
+                .first_until = (usec_t) first_pause(outage) * USEC_PER_SEC,
                 .seen_up = outage->unobserved ? known_up(outage) : 0,
         };
 }
@@ -470,6 +482,17 @@ static GHashTable *first_notes_of(const PageBuilder *builder) {
         return first_notes;
 }
 
+/* The recovery that the author of the note could see. 0: there is none. */
+static usec_t recovery_before(const Outage *outage, const NoteInfo *info) {
+        const DownSpell *spell = spell_known_at(outage, moment_of_note(info));
+
+        if (!info->note.keeps_steps)
+                return recovery_from(outage, info->at);
+        if (!spell || spells_show_down(outage, moment_of_note(info)))
+                return 0;
+        return spell->has_recovered ? usec_of(spell->time.end) : known_up(outage);
+}
+
 /* If the first note was withdrawn, the next one may have come hours after the recovery. */
 static bool follows_recovery(const PageBuilder *builder, const NoteInfo *info) {
         const bool is_first = g_str_equal(info->note.id, info->note.thread);
@@ -482,7 +505,7 @@ static bool follows_recovery(const PageBuilder *builder, const NoteInfo *info) {
                 if (!note_names(&info->note, source))
                         continue;
                 for (unsigned i = source->outages->len; spans_previous(source->spans, time, &i);) {
-                        const usec_t recovered = recovery_from(source->outages->pdata[i], info->at);
+                        const usec_t recovered = recovery_before(source->outages->pdata[i], info);
 
                         if (recovered > earliest && recovered <= info->at)
                                 return true;
@@ -507,6 +530,15 @@ static bool keeps_state(const Story *story, const NoteInfo *info) {
         return info->note.keeps_state && (info != oldest_note(story) || story->begins_with_state);
 }
 
+static bool was_down(const Story *story, const PageIncident *incident, const NoteInfo *info) {
+        if (!story->keeps_steps)
+                return incident_was_down(incident, info->at);
+        FOREACH (const Outage, outage, story->outages)
+                if (spells_show_down(outage, moment_of_note(info)))
+                        return true;
+        return false;
+}
+
 /* An update has the status of the whole incident. So "The search works again" is not published as resolved
  * while the payments still fail. parts: up to this note. */
 static PageUpdate *update_of(const PageBuilder *builder, const Story *story, const PageIncident *incident,
@@ -516,7 +548,7 @@ static PageUpdate *update_of(const PageBuilder *builder, const Story *story, con
         const bool keeps = keeps_state(story, info);
         const char *status = object_enum_name(object_field(&status_note_type, "status"), lead);
         const bool explains_recovery = keeps && g_str_equal(info->note.id, info->note.thread) &&
-                                       !incident_was_down(incident, info->at);
+                                       !was_down(story, incident, info);
         g_autofree char *id = public_note_id(builder->data, info->note.id);
 
         if (explains_recovery && lead->status < NOTE_MONITORING && !note_is_notice(lead))
@@ -530,6 +562,38 @@ static PageUpdate *update_of(const PageBuilder *builder, const Story *story, con
                         .text = info->note.text,
                         .keeps_state = keeps || is_settled,
         });
+}
+
+/* As title_fits(), when the note was written. */
+static bool title_fitted(const Story *story, const NoteInfo *info) {
+        const Moment moment = moment_of_note(info);
+
+        FOREACH (const Outage, outage, story->outages) {
+                const bool counts = info->note.status == NOTE_RESOLVED
+                                                    ? spell_known_at(outage, moment) != NULL
+                                                    : spells_show_down(outage, moment);
+
+                if (counts && !note_names(&info->note, outage->source))
+                        return false;
+        }
+        return true;
+}
+
+/* Newest note first. A title that cannot head the incident begins the text of its note. If a later outage
+ * displaces it, that text is published already, so the title stands beside it. */
+static void publish_title(
+                const Story *story, const NoteInfo *info, PageIncident *incident, PageUpdate *update) {
+        const bool is_replaced = incident->title;
+        const bool heads = !is_replaced && title_fits(story, &info->note, incident->until != USEC_INFINITY);
+        const bool begins_text = story->keeps_steps ? !title_fitted(story, info) : !is_replaced && !heads;
+
+        if (heads)
+                incident->title = g_strdup(info->note.title);
+        if (begins_text) {
+                g_free(update->text);
+                update->text = g_strconcat(info->note.title, "\n", info->note.text, NULL);
+        } else if (story->keeps_steps && !g_str_equal(incident->title ?: "", info->note.title))
+                update->title = g_strdup(info->note.title);
 }
 
 /* It also adds the notes to the parts. */
@@ -550,14 +614,8 @@ static void publish_notes(
 
                 update->settled = parts_is_settled(parts, &info->note);
                 incident->all |= info->note.all;
-                if (incident->title || !text_is_set(info->note.title))
-                        continue;
-                if (title_fits(story, &info->note, incident->until != USEC_INFINITY))
-                        incident->title = g_strdup(info->note.title);
-                else {
-                        g_free(update->text);
-                        update->text = g_strconcat(info->note.title, "\n", info->note.text, NULL);
-                }
+                if (text_is_set(info->note.title))
+                        publish_title(story, info, incident, update);
         }
 }
 
@@ -672,7 +730,50 @@ static usec_t recovery_of(const PageBuilder *builder, const Story *thread, const
         return recovered;
 }
 
-static PageIncident *publish(const PageBuilder *builder, GHashTable *first_notes, Story *story) {
+/* When each service that the note names has recovered. */
+static Moment calm_after(const PageBuilder *builder, const NoteInfo *info) {
+        Moment calm = {};
+
+        FOREACH (const Source, source, builder->sources) {
+                Moment recovery;
+
+                if (calm.second == TIME_OPEN || !impairs(&info->note))
+                        break;
+                if (!note_names(&info->note, source))
+                        continue;
+                recovery = spells_recovery_after(source, moment_of_note(info));
+                if (moment_compare(recovery, calm) > 0)
+                        calm = recovery;
+        }
+        return calm;
+}
+
+static void publish_steps(const PageBuilder *builder, const Story *story, int64_t detailed_from,
+                PageIncident *incident) {
+        _cleanup_(course_freep) Course *course = course_new();
+        unsigned i = story->notes->len;
+
+        FOREACH (const Outage, outage, story->outages)
+                course_add_outage(course, outage, detailed_from);
+        FOREACH (const NoteInfo, info, story->notes)
+                course_add_note(course, incident->updates->pdata[--i], moment_of_note(info),
+                                story->outages->len > 0 ? calm_after(builder, info) : MOMENT_NEVER);
+        incident->steps = course_steps(course);
+}
+
+/* An incident that began under an earlier release keeps the steps that readers of the feed have got. */
+static bool keeps_steps(const Story *story) {
+        FOREACH (const Outage, outage, story->outages)
+                if (!outage->keeps_steps)
+                        return false;
+        FOREACH (const NoteInfo, info, story->notes)
+                if (!info->note.keeps_steps)
+                        return false;
+        return true;
+}
+
+static PageIncident *publish(
+                const PageBuilder *builder, GHashTable *first_notes, int64_t detailed_from, Story *story) {
         g_autoptr(GStrvBuilder) services = g_strv_builder_new();
         _cleanup_(parts_freep) Parts *parts = parts_new();
         PageIncident *incident = page_incident_new();
@@ -688,6 +789,7 @@ static PageIncident *publish(const PageBuilder *builder, GHashTable *first_notes
 
         if (story->notes->len > 0)
                 story->begins_with_state = has_state_to_keep(builder, first_notes, oldest_note(story));
+        story->keeps_steps = keeps_steps(story);
         incident->since = story->since;
         publish_outages(story, incident);
         publish_notes(builder, story, parts, incident);
@@ -697,6 +799,8 @@ static PageIncident *publish(const PageBuilder *builder, GHashTable *first_notes
                 incident->recovered = recovery_of(builder, story, page_incident_report(incident));
         if (story->notes->len > 0 && story->resolved == 0)
                 publish_impacts(builder, story, parts, incident);
+        if (story->keeps_steps)
+                publish_steps(builder, story, detailed_from, incident);
         return incident;
 }
 
@@ -811,10 +915,31 @@ static bool outlasts_range(const PageBuilder *builder, const Story *story) {
         return seconds_of(story->since) < start && (story->outages->len > 0 || !is_open(story));
 }
 
+static int compare_instants(const void *a, const void *b) {
+        return (*(const int64_t *) a > *(const int64_t *) b) - (*(const int64_t *) a < *(const int64_t *) b);
+}
+
+/* The start of the oldest spell that incidents list one by one. */
+static int64_t start_of_details(const PageBuilder *builder) {
+        g_autoptr(GArray) starts =
+                        g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(int64_t));
+
+        FOREACH (const Source, source, builder->sources)
+                FOREACH (const Outage, outage, source->outages)
+                        for (unsigned i = 0; i < outage->spells->len; i++)
+                                g_array_append_val(starts,
+                                                g_array_index(outage->spells, DownSpell, i).time.start);
+        if (starts->len <= DETAILED_OUTAGES_MAX)
+                return INT64_MIN;
+        g_array_sort(starts, compare_instants);
+        return g_array_index(starts, int64_t, starts->len - DETAILED_OUTAGES_MAX);
+}
+
 /* The feed counts open incidents too. Otherwise a relapse would bring the 51st past one back. */
 static GPtrArray *list_incidents(const PageBuilder *builder, const GPtrArray *stories) {
         GPtrArray *incidents = object_list_new(&page_incident_type);
         g_autoptr(GHashTable) first_notes = first_notes_of(builder);
+        const int64_t detailed_from = start_of_details(builder);
         Limit page = {}, feed = {};
 
         FOREACH (Story, story, stories) {
@@ -828,7 +953,7 @@ static GPtrArray *list_incidents(const PageBuilder *builder, const GPtrArray *st
                         builder->data->omitted_incidents++;
                         continue;
                 }
-                incident = publish(builder, first_notes, story);
+                incident = publish(builder, first_notes, detailed_from, story);
                 incident->not_in_feed =
                                 !fits_feed || (outlasts_range(builder, story) &&
                                                               !is_news(builder, incident_updated(incident)));
@@ -843,6 +968,8 @@ GPtrArray *incidents_assemble(const PageBuilder *builder) {
 
         FOREACH (Source, source, builder->sources) {
                 find_recoveries(source);
+                FOREACH (Outage, outage, source->outages)
+                        spells_finish(outage);
                 index_outages(source);
         }
         add_threads(builder, stories);

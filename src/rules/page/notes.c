@@ -59,7 +59,7 @@ GPtrArray *notes_current(const GArray *events) {
                 const DatedEvent *dated = &g_array_index(events, DatedEvent, i);
                 const StatusNote *note = dated->event->note;
                 const usec_t at = (usec_t) dated->at * USEC_PER_SEC;
-                bool keeps_ids, keeps_others;
+                bool keeps_ids, keeps_steps, keeps_others;
                 char *impact;
                 NoteInfo *info;
 
@@ -67,6 +67,7 @@ GPtrArray *notes_current(const GArray *events) {
                         continue;
                 info = g_hash_table_lookup(by_id, note->id);
                 keeps_ids = info ? info->note.keeps_ids : note->keeps_ids;
+                keeps_steps = info ? info->note.keeps_steps : note->keeps_steps;
                 keeps_others = info ? info->note.keeps_others : note->keeps_others;
                 impact = info && !text_is_set(note->impact) ? info->note.impact : note->impact;
                 if (info)
@@ -74,11 +75,13 @@ GPtrArray *notes_current(const GArray *events) {
                 else {
                         info = g_new0(NoteInfo, 1);
                         info->at = at;
+                        info->entry = dated->number;
                         g_ptr_array_add(versions, info);
                         g_hash_table_insert(by_id, note->id, info);
                 }
                 info->note = *note;
                 info->note.keeps_ids = keeps_ids;
+                info->note.keeps_steps = keeps_steps;
                 info->note.keeps_others = keeps_others;
                 info->note.impact = impact;
         }

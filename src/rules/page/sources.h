@@ -5,6 +5,7 @@
 
 #include "page/builder.h"
 #include "page/spans.h"
+#include "page/spells.h"
 
 /* Outages are read from this long before the first day, so that an incident around midnight stays whole. */
 #define PAGE_MARGIN_SEC 86400
@@ -18,6 +19,7 @@ typedef struct Outage {
         Interval time;  /* from when it became public, which decides the IDs */
         int64_t lead;   /* it was down that much earlier */
         GArray *pauses; /* of Interval: when the check was up in between */
+        GArray *spells; /* of DownSpell, oldest first */
         int64_t again;  /* this and the next: as in PageOutage */
         bool unobserved;
         int64_t seen_up; /* as in PageOutage */
@@ -25,9 +27,10 @@ typedef struct Outage {
         uint64_t unseen; /* further seconds in which it may have been down */
         bool at_least;
         bool starts_in_gap; /* no second is recorded from `start` until `time`, but visitors saw `start` */
-        bool keeps_ids;     /* as in HistoryEvent */
-        bool is_withdrawn;  /* it is not shown, but its incident keeps the ID */
-        unsigned n_newer;   /* outages of the page */
+        bool keeps_ids;     /* this and the next: as in HistoryEvent */
+        bool keeps_steps;
+        bool is_withdrawn; /* it is not shown, but its incident keeps the ID */
+        unsigned n_newer;  /* outages of the page */
 } Outage;
 
 typedef struct Source {
@@ -35,6 +38,7 @@ typedef struct Source {
         PageService *service;   /* borrowed from the data */
         HistoryIncident *open;  /* NULL: its last state is not down */
         int64_t covered_since;  /* by its own window or that of a dependency; TIME_OPEN: there is none */
+        int64_t covered_until;  /* the end of the last maintenance in its history, or 0 */
         ServiceState uncovered; /* its state without that window */
         uint64_t confirmed;
         uint64_t locations;
@@ -60,6 +64,7 @@ struct PageBuilder {
         GPtrArray *announcements; /* page/planned-work.h */
         PageLook *look;
         bool is_before_upgrade; /* below LEVEL_2_0, the feed must equal that of the master */
+        bool keeps_steps;       /* as in the events that the master writes now */
         DatedEvent upgrade;     /* HISTORY_UPGRADE, without the event; zero: the history has none */
 };
 

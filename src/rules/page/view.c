@@ -431,6 +431,10 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
         return SAY(view, words[impact][1], "names", view_names(view, services));
 }
 
+/* ---- the steps of an incident that began before LEVEL_2_1 ---- */
+
+/* They follow from the outages as they are now, so a relapse changes them. A feed must keep these words. */
+
 static int compare_steps(const void *a, const void *b) {
         const usec_t x = ((const Step *) a)->at, y = ((const Step *) b)->at;
 
@@ -488,7 +492,8 @@ static void add_observations(View *view, const PageIncident *incident, const Ste
         for (unsigned i = 0, n; i < sightings->len; i += n) {
                 const Sighting *first = &g_array_index(sightings, Sighting, i);
                 Step step = { .id = view_text(view, "%s-%s", incident->id ?: "", kind->suffix),
-                        .heading = SAY(view, kind->heading) };
+                        .heading = SAY(view, kind->heading),
+                        .n_together = 1 };
 
                 n = count_together(first, sightings->len - i, kind->which);
                 step.at = first[is_start ? 0 : n - 1].at;
@@ -508,7 +513,7 @@ static void add_observations(View *view, const PageIncident *incident, const Ste
 }
 
 /* A notice investigates nothing. */
-static const char *heading_of(View *view, const PageUpdate *update, const char *status) {
+const char *view_note_heading(View *view, const PageUpdate *update, const char *status) {
         if (note_impact_of(update->impact) == IMPACT_NONE &&
                         note_status_from_string(status) == NOTE_INVESTIGATING)
                 return SAY(view, "step-posted");
@@ -546,7 +551,7 @@ static void continue_monitoring(View *view, const PageIncident *incident, GArray
         }
 }
 
-GArray *view_steps(View *view, const PageIncident *incident) {
+GArray *view_former_steps(View *view, const PageIncident *incident) {
         static const StepKind relapse = { OUTAGES_AGAIN, "again", "step-detected", "is-down-again" };
         static const StepKind kinds[] = {
                 { OUTAGES_RECOVERED, "up", "step-ended", "is-no-longer-down" },
@@ -564,9 +569,10 @@ GArray *view_steps(View *view, const PageIncident *incident) {
                         .id = update->id,
                         .at = update->at,
                         .status = status,
-                        .heading = heading_of(view, update, status),
+                        .heading = view_note_heading(view, update, status),
                         .text = update->text,
                         .edited = update->edited,
+                        .n_together = 1,
                         .is_note = true,
                         .keeps_state = update->keeps_state && note_impact_of(update->impact) != IMPACT_NONE,
                 };

@@ -80,6 +80,10 @@ typedef struct Step {
         const char *status;  /* a name of NoteStatus */
         const char *heading; /* "Identified", "Detected" */
         const char *text;
+        const char *title; /* as in PageUpdate */
+        /* With the steps after it that have its heading and its minute, and are no notes. These have 0. */
+        unsigned n_together;
+        const char *summary; /* of those, if they are many: "A, B, C and 20 more services are down." */
         usec_t edited;
         bool is_note;     /* so its text may be in any language */
         bool keeps_state; /* as in StatusNote */
@@ -87,6 +91,11 @@ typedef struct Step {
 
 const char *view_incident_title(View *view, const PageIncident *incident);
 GArray *view_steps(View *view, const PageIncident *incident); /* of Step, newest first; the caller frees */
+/* All that stands under its heading: a note with its title, or the sentences of Step.n_together. */
+const char *view_step_text(View *view, const Step *step);
+/* For view_steps(), if the incident has no PageIncident.steps. */
+GArray *view_former_steps(View *view, const PageIncident *incident);
+const char *view_note_heading(View *view, const PageUpdate *update, const char *status);
 usec_t incident_updated(const PageIncident *incident);
 bool incident_is_down(const PageIncident *incident); /* one of its outages has not ended */
 bool incident_was_down(const PageIncident *incident, usec_t at);

@@ -9,6 +9,7 @@ unit_tests += [
         ['core-lossy-lines', files('test-lossy-lines.c', 'office.c'), cluster_dep],
         ['core-offices', files('test-offices.c', 'office.c'), cluster_dep],
         ['core-customers', files('test-customers.c'), cluster_dep],
+        ['core-published-steps', files('test-published-steps.c'), cluster_dep],
         ['core-deliveries', files('test-deliveries.c'), cluster_dep],
         ['core-departure', files('test-departure.c'), cluster_dep],
         ['core-combined-tags', files('test-combined-tags.c'), cluster_dep],

@@ -101,14 +101,17 @@ static void add_incident(GPtrArray *lines, View *view, const PageIncident *incid
                 const Step *step = &g_array_index(steps, Step, i);
 
                 if (step->is_note)
-                        add_text(lines, "", view_text(view, "%s: %s", step->heading, step->text ?: ""));
+                        add_text(lines, "",
+                                        view_text(view, "%s: %s", step->heading,
+                                                        view_step_text(view, step)));
         }
 }
 
-static void add_maintenance(GPtrArray *lines, View *view, const PageMaintenance *work, const char *remark) {
+static void add_maintenance(GPtrArray *lines, View *view, const PageMaintenance *work, usec_t until,
+                const char *remark) {
         line_printf(lines_add(lines), COLOR_NONE, "%s  %s%s",
-                        view_range(view, work->from, work->until, view->data->at),
-                        view_maintained(view, work), remark);
+                        view_range(view, work->from, until, view->data->at), view_maintained(view, work),
+                        remark);
         add_text(lines, "", work->text);
 }
 
@@ -128,9 +131,10 @@ static void print_text(const PageData *data) {
         if (list_length(data->maintenance) + list_length(data->called_off) > 0)
                 add_section(lines, "MAINTENANCE");
         FOREACH (const PageMaintenance, work, data->maintenance)
-                add_maintenance(lines, &view, work, "");
+                add_maintenance(lines, &view, work, work->until, "");
         FOREACH (const PageMaintenance, work, data->called_off)
-                add_maintenance(lines, &view, work, view_text(&view, " [%s]", view_called_off(&view, work)));
+                add_maintenance(lines, &view, work, page_maintenance_end(work),
+                                view_text(&view, " [%s]", view_called_off(&view, work)));
         if (list_length(data->incidents) > 0)
                 add_section(lines, "INCIDENTS AND NOTICES");
         FOREACH (const PageIncident, incident, data->incidents)
