@@ -145,7 +145,7 @@
       - states (as): "up", "down", "unknown" or "disabled". A stale "up" is unknown.
       - group (s): "down", "stale", "unstable", "up", "waiting", "disabled", "attention", "attention-or-late"
         or "maintenance"
-      - search (s): terms that must all occur in the name, type, target, tags, detail or problems, ignoring case.
+      - search (s): terms that must all occur in the name, type, target, tags, owner, detail or problems, ignoring case.
         The term "tag:NAME" requires that tag.
       - sort (s): "urgency" (default), "severity" of the worst problem, "name", "response" for the slowest first,
         or "tag" for the first tag and then the severity, with the untagged checks last
@@ -171,8 +171,8 @@
     </method>
 
     <!--
-      ListCheckNames: Like ListChecks(), but a row has only id, name and tags. It leaves out the same checks of nodes
-      as QueryChecks(). These count for offset, limit and total, so a page may have fewer rows.
+      ListCheckNames: Like ListChecks(), but a row has only id, name, tags and revision. It leaves out the same checks
+      of nodes as QueryChecks(). These count for offset, limit and total, so a page may have fewer rows.
     -->
     <method name="ListCheckNames">
       <arg type="t" name="offset" direction="in"/>
@@ -480,6 +480,16 @@
       <arg type="t" name="version" direction="out"/>
     </method>
 
+    <!--
+      RemoveCheckIfUnchanged: Like RemoveCheck(), but fails with Conflict unless the check still has this revision.
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="RemoveCheckIfUnchanged">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="revision" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
     <!-- EnableCheck: Enables a check. The nodes probe it at once. Requires the polkit action org.quptime1.pause. -->
     <method name="EnableCheck">
       <arg type="s" name="id_or_name" direction="in"/>
@@ -734,6 +744,16 @@
       <arg type="as" name="detached_from" direction="out"/>
     </method>
 
+    <!--
+      RemoveAlertIfUnchanged: Like RemoveAlert(), but fails with Conflict unless the alert still has this revision.
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="RemoveAlertIfUnchanged">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="revision" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
     <!-- EnableAlert: Enables an alert. Requires the polkit action org.quptime1.pause. -->
     <method name="EnableAlert">
       <arg type="s" name="id_or_name" direction="in"/>
@@ -874,6 +894,16 @@
     </method>
 
     <!--
+      RemoveWindowIfUnchanged: Like RemoveWindow(), but fails with Conflict unless the window still has this revision.
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="RemoveWindowIfUnchanged">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="revision" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
       ListIncidentCards: Lists the open incidents. Each has the checks whose latest outages overlap and began within
       2 minutes, outside maintenance. It is open while one of them is down or acknowledged, or while a note about it
       is unresolved. Up to 10 minutes in which a check was up again do not count. A server moves to the newest card
@@ -974,6 +1004,10 @@
       - recovered (s): if the incident is open, a recovery of its services that its outages may lack
       - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s), and keeps_state (b).
         With settled (b), its services are well again, and other notes give the status of the incident.
+        title (s) is that of the note, if neither its text nor the title of the incident has it.
+      - steps (aa{sv}): what has happened, newest first, with id, service, at and status (s). kind (s) is down,
+        down-again, up, unobserved, note or early-note; a note has the ID of its update. No later event changes a step.
+        An incident that began before all nodes had version 2.1 has none.
       - not_in_feed (b): the feed omits it, because its entry might differ from the one that readers have seen
       - former_labels (aa{sv}): service and label (s), for each name that its entry keeps after a rename
 
@@ -1071,6 +1105,16 @@
     </method>
 
     <!--
+      RemovePageIfUnchanged: Like RemovePage(), but fails with Conflict unless the page still has this revision.
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="RemovePageIfUnchanged">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="revision" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
       ListPublicChecks: Lists the checks that affect a status page, also as the second check of degraded_by. A row has:
       - id, name (s)
       - services (as): the names of the shown checks that it affects, which include its own if a page shows it
@@ -1144,7 +1188,8 @@
 
     <!--
       EditCluster: Changes top-level settings of quptime-cluster.yaml(5), such as "heartbeat_url". An empty value
-      clears a setting. Requires the polkit action org.quptime1.configure.
+      clears a setting. With the field "revision", the call fails with Conflict unless that is the SettingsRevision.
+      Requires the polkit action org.quptime1.configure.
     -->
     <method name="EditCluster">
       <arg type="a{sv}" name="fields" direction="in"/>
@@ -1229,6 +1274,7 @@
         name (s) of the alert or the user at that time; reason (s) of an acknowledgement;
         and repeats (t), the number of later such messages for the same alert. Reminders are not recorded.
       - events_omitted (t): the events beyond 32 alerts and 8 acknowledgements
+      - removed (b): its check no longer exists
       - changed (s): what was different about the target when it first went down, as in the DOWN
       - later_causes (as): the other causes, of its later outages and in its notifications
       - causes (as): for screens, each cause or finding once
@@ -1518,8 +1564,9 @@
     </method>
 
     <!--
-      EditNode: Changes the fields "name" and "advertise" (host:port) of a node. Its node.yaml is unchanged. Requires
-      the polkit action org.quptime1.manage-peers.
+      EditNode: Changes the fields "name" and "advertise" (host:port) of a node. Its node.yaml is unchanged. With the
+      field "revision", the call fails with Conflict unless the node still has it.
+      Requires the polkit action org.quptime1.manage-peers.
     -->
     <method name="EditNode">
       <arg type="s" name="id_or_name" direction="in"/>
@@ -1533,6 +1580,16 @@
     -->
     <method name="RemoveNode">
       <arg type="s" name="node_id" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      RemoveNodeIfUnchanged: Like RemoveNode(), but fails with Conflict unless the node still has this revision.
+      Requires the polkit action org.quptime1.manage-peers.
+    -->
+    <method name="RemoveNodeIfUnchanged">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="revision" direction="in"/>
       <arg type="t" name="version" direction="out"/>
     </method>
 
@@ -1879,6 +1936,8 @@
     <property name="BeatUrl" type="s" access="read"/>
     <!-- CockpitUrl: The setting "cockpit_url" of the cluster, or empty. -->
     <property name="CockpitUrl" type="s" access="read"/>
+    <!-- SettingsRevision: Changes with each top-level setting, once all nodes are upgraded. See EditCluster(). -->
+    <property name="SettingsRevision" type="t" access="read"/>
     <!-- JoinBytes: How much a node that is joining over a slow line has received; otherwise 0. -->
     <property name="JoinBytes" type="t" access="read"/>
 

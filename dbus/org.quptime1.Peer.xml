@@ -46,5 +46,8 @@
 
     <!-- Remedy: The fix for the problem, or empty. -->
     <property name="Remedy" type="s" access="read"/>
+
+    <!-- Revision: The version of the configuration that last changed this node. -->
+    <property name="Revision" type="t" access="read"/>
   </interface>
 </node>

@@ -176,6 +176,7 @@ static const Field incident_fields[] = {
         FIELD(IncidentRow, causes, FIELD_STRV),
         FIELD(IncidentRow, events, FIELD_LIST, .object = &incident_event_type),
         FIELD(IncidentRow, events_omitted, FIELD_UINT),
+        FIELD(IncidentRow, removed, FIELD_BOOL),
 };
 const ObjectType incident_row_type = OBJECT_TYPE(IncidentRow, "incident", incident_fields);
 

@@ -147,6 +147,7 @@ typedef struct IncidentRow {
         char **causes;     /* for screens: causes_from_phrases(); only in the result of ListIncidents() */
         GPtrArray *events; /* of IncidentEvent, oldest first */
         uint64_t events_omitted;
+        bool removed;     /* its check; only in the result of ListIncidents() */
         char *newer_kind; /* Field.newer */
 
         Interval first_outage; /* for grouping_add(): neither sent nor copied */

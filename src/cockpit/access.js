@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What the user may do. This only selects the buttons: the daemon asks polkit about each call.
 
-import { announceEdit, call, callAsRoot, events, list } from "./host.js";
-import { redraw } from "./live.js";
+import { NO_QUORUM_TEXT, announceEdit, call, callAsRoot, events, list, readProperties } from "./host.js";
+import { currentCluster, redraw } from "./live.js";
 import { surroundings } from "./surroundings.js";
 import { noteEdited, showError } from "./ui/messages.js";
 
 const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-peers", "manage-trust"];
+const NEEDS_QUORUM = /^(Add|Edit|Remove|Enable|Disable|Extend|End|Acknowledge|Unacknowledge|Withdraw|Reinstate|Invite)/;
 
 /** @type {string[]} */
 let granted = [];
@@ -50,6 +51,21 @@ export function ask(action, method, ...args) {
 export const readWarnings = async version => await list("ListWarnings", version).catch(showError) ?? [];
 
 /**
+ * The daemon would wait for a quorum first. That helps during an election, but not if the page already shows the loss.
+ * @param {Method} method
+ */
+async function demandQuorum(method) {
+    if (NEEDS_QUORUM.test(method) && currentCluster()?.hasQuorum === false && !(await readProperties()).Quorum)
+        throw new Error(NO_QUORUM_TEXT);
+}
+
+/** @param {Failure} error the change is made, so this is no failure. After a reset, there is nothing to explain. */
+function showUnexplained(error) {
+    if (error.name !== "org.quptime1.Error.NotInitialized")
+        showError(error);
+}
+
+/**
  * Calls a method that needs the action. The user sees the daemon's warnings about the change, and what it has edited.
  * @template {Method} M
  * @param {Action} action
@@ -57,12 +73,12 @@ export const readWarnings = async version => await list("ListWarnings", version)
  * @param {Arguments<M>} args
  */
 export async function change(action, method, ...args) {
+    await demandQuorum(method);
     const results = await ask(action, method, ...args).finally(announceEdit).finally(redraw);
     const last = results[results.length - 1];
     const version = typeof last === "number" ? last : 0;
-    // Only its author gets the whole answer. The change is made, so an error is no failure.
-    const [warnings, edited] = await ask(action, "ExplainChange", method, version)
-        .catch(showError) ?? [[], []];
+    // Only its author gets the whole answer.
+    const [warnings, edited] = await ask(action, "ExplainChange", method, version).catch(showUnexplained) ?? [[], []];
     events.dispatchEvent(new CustomEvent("warned", { detail: warnings }));
     noteEdited(edited);
     return results;

@@ -309,6 +309,7 @@ type CheckName = {
     id: string;
     name: string;
     tags: string[];
+    revision: number;
 };
 
 type CheckQuery = {
@@ -771,6 +772,7 @@ type IncidentRow = {
     causes: string[];
     events: IncidentEvent[];
     events_omitted: number;
+    removed: boolean;
 };
 
 type Invitation = {
@@ -1025,6 +1027,7 @@ type PeerInfo = {
     last_seen: Time;
     problem: string;
     remedy: string;
+    revision: number;
 };
 
 type Preset = {
@@ -1429,6 +1432,7 @@ type Properties = {
     NotesVersion: number;
     BeatUrl: string;
     CockpitUrl: string;
+    SettingsRevision: number;
     JoinBytes: number;
     Hint: string;
     PlainHint: string;
@@ -1470,6 +1474,7 @@ interface Methods {
     EditChecks(request: Partial<ChecksEdit>): [version: number];
     EnableChecks(request: Partial<CheckSelection>): [version: number];
     DisableChecks(request: Partial<CheckSelection>): [version: number];
+    RemoveCheckIfUnchanged(id_or_name: string, revision: number): [version: number];
     RemoveChecks(request: Partial<CheckSelection>): [version: number];
     TestCheck(id_or_name: string, state: string): [results: TestResult[]];
     TryCheck(id_or_name: string, fields: Partial<CheckSettings>): [dry_run: Trial, warnings: DocumentWarning[]];
@@ -1486,6 +1491,7 @@ interface Methods {
     AddAlert(alert: Partial<AlertSettings>): [id: string, version: number];
     EditAlert(id_or_name: string, fields: Partial<AlertSettings>): [version: number];
     RemoveAlert(id_or_name: string): [version: number, detached_from: string[]];
+    RemoveAlertIfUnchanged(id_or_name: string, revision: number): [version: number];
     EnableAlert(id_or_name: string): [version: number];
     DisableAlert(id_or_name: string): [version: number];
     TestAlert(id_or_name: string): [results: TestResult[]];
@@ -1498,6 +1504,7 @@ interface Methods {
     EndWindow(id_or_name: string): [version: number];
     PutWindow(name: string, window: Partial<Maintenance>): [id: string, version: number];
     RemoveWindow(id_or_name: string): [version: number];
+    RemoveWindowIfUnchanged(id_or_name: string, revision: number): [version: number];
     ListIncidentCards(filter: Partial<CardFilter>): [cards: Card[], total: number];
     Acknowledge(request: Partial<AcknowledgeRequest>): [names: string[]];
     Unacknowledge(request: Partial<AcknowledgeRequest>): [names: string[]];
@@ -1510,6 +1517,7 @@ interface Methods {
     AddPage(page: Partial<Page>): [id: string, version: number];
     EditPage(id_or_name: string, fields: Partial<Page>): [version: number];
     RemovePage(id_or_name: string): [version: number];
+    RemovePageIfUnchanged(id_or_name: string, revision: number): [version: number];
     ListPublicChecks(): [public_checks: PublicCheck[]];
     ListNotes(): [notes: NoteInfo[]];
     FindThreads(note: Partial<StatusNote>): [notes: NoteInfo[], names: string[]];
@@ -1537,6 +1545,7 @@ interface Methods {
     AddNode(address: string, fingerprint: string): [node_id: string, name: string, version: number];
     EditNode(id_or_name: string, fields: Partial<Peer>): [version: number];
     RemoveNode(node_id: string): [version: number];
+    RemoveNodeIfUnchanged(id_or_name: string, revision: number): [version: number];
     InviteNode(duration: string): [id: string, token: string];
     ReplaceNode(id_or_name: string, duration: string): [id: string, token: string];
     ListInvitations(): [invitations: Invitation[]];

@@ -4,6 +4,7 @@
 import { surroundings } from "./surroundings.js";
 import { callThroughBridge } from "./surroundings/bridge.js";
 import { fitsInMessage, outputOf, startProcess } from "./surroundings/process.js";
+import { withLabels } from "./ui/advice.js";
 
 const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
@@ -12,8 +13,11 @@ const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
 const JUST_NOW_MS = 50;
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
 const UUID = /\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g;
-const NO_QUORUM_TEXT = "No quorum: too few nodes can confirm a change. Nothing was changed. See the tab Nodes.";
+const KEYS_OF_REASONS = /(detail|dissent|causes?|_reason|fact|error)$/;
 const RUN_FROM_INPUT = ["bash", "-c", 'mapfile -d "" argv && exec "${argv[@]}"'];
+
+export const NO_QUORUM_TEXT =
+    "No quorum: too few nodes can confirm a change. Nothing was changed. See the tab Nodes.";
 
 /** The first arguments of each command for quctl. */
 export const QUCTL = surroundings.quctl;
@@ -54,14 +58,25 @@ export function rememberName(row) {
 /** @param {string} text */
 const withNames = text => text.replace(UUID, id => namesById.get(id) ?? id);
 
+/** @param {string} key @param {any} value a reason in it gets the words of this page */
+function inOwnWords(key, value) {
+    const isText = typeof value === "string" || (Array.isArray(value) && typeof value[0] === "string");
+    if (!isText || !KEYS_OF_REASONS.test(key))
+        return value;
+    return Array.isArray(value) ? value.map(withLabels) : withLabels(value);
+}
+
+/** @param {string} text of the daemon or of quctl */
+export const parseJson = text => JSON.parse(text, /--[a-z]|quctl /.test(text) ? inOwnWords : undefined);
+
 /** @param {any} value @returns {any} */
 function withoutVariants(value) {
     if (Array.isArray(value))
         return value.map(withoutVariants);
     if (typeof value !== "object")
         return value;
-    return rememberName(
-        Object.fromEntries(Object.entries(value).map(([key, variant]) => [key, withoutVariants(variant.v)])));
+    return rememberName(Object.fromEntries(
+        Object.entries(value).map(([key, variant]) => [key, inOwnWords(key, withoutVariants(variant.v))])));
 }
 
 /** @param {any} value @returns {{t: string, v: unknown}} */
@@ -236,4 +251,4 @@ export async function quctlText(...args) {
 }
 
 /** @template {keyof Outputs} V @param {V} verb @param {string[]} args @returns {Promise<Outputs[V]>} */
-export const quctl = async (verb, ...args) => JSON.parse(await quctlText("--json=short", verb, ...args));
+export const quctl = async (verb, ...args) => parseJson(await quctlText("--json=short", verb, ...args));

@@ -25,6 +25,14 @@ test(
         timeout: 600,
 )
 
+test(
+        'cockpit-advice',
+        python,
+        args: ['-B', files('test_advice.py')],
+        suite: ['lint', 'plain'],
+        timeout: 600,
+)
+
 # The page in Chromium, against real Cockpit on a booted node. Needs root.
 test(
         'cockpit-page',
@@ -246,6 +254,18 @@ test(
         suite: ['integration', 'plain'],
         protocol: 'tap',
         timeout: 600,
+        depends: programs,
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
+
+# Each form that edits or removes, while a colleague changes its subject.
+test(
+        'cockpit-revisions',
+        python,
+        args: ['-B', files('test_revisions.py')],
+        suite: ['integration', 'plain'],
+        protocol: 'tap',
+        timeout: 900,
         depends: programs,
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )

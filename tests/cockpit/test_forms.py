@@ -239,7 +239,7 @@ def test_errors_have_names_and_no_commands() -> None:
             page.click("Save")
             refuses(page, cause)
 
-        for name, label, method in ("nightly", "Remove", "RemoveCheck"), ("db", "Probe now", "ProbeCheck"):
+        for name, label, method in ("nightly", "Remove", "RemoveCheckIfUnchanged"), ("db", "Probe now", "ProbeCheck"):
             page.go(f"checks/{name}")
             page.run(HOLD, method=method)
             page.click(label)
@@ -264,6 +264,14 @@ def test_an_error_about_what_is_gone_has_no_command() -> None:
         ):
             said = page.run(CALL, method=method, args=arguments)
             assert said.endswith(fact) and not FOR_A_SHELL.search(said), (method, said)
+
+
+def test_a_scheme_chooses_the_type() -> None:
+    with visit() as (_, page):
+        page.click("Add check")
+        page.fill(target="tcp://127.0.0.1:5432")
+        page.until("return input('type').value == 'tcp' && input('target').value == '127.0.0.1:5432'")
+        page.click("Cancel")
 
 
 def test_another_type_keeps_the_password() -> None:

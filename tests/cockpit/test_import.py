@@ -118,6 +118,27 @@ def test_the_example_of_the_form() -> None:
         world.node.quctl("check", "remove", *imported.values())
 
 
+def test_a_colleague_imports_the_same_meanwhile() -> None:
+    with visit() as (page, _):
+        page.click("Import")
+        page.fill(source="urls")
+        page.fill(urls=f"first {URL}/first\nsecond {URL}/second")
+        page.click("Preview")
+        page.sees("Import 2 checks?", "dialog")
+        world.node.quctl("check", "add", "http", "first", f"{URL}/first")
+        page.click("Import")
+        page.sees("another user has changed the checks meanwhile", "dialog")
+        page.sees("Import 1 check?", "dialog")
+        assert "second" not in checks()
+
+        world.node.quctl("check", "edit", "api", "--description=no reason to ask again")
+        page.click("Import")
+        page.click("Close")
+        assert [name for name, check in checks().items() if check["target"].endswith(("/first", "/second"))] == [
+            "first", "second"]
+        world.node.quctl("check", "remove", "first", "second")
+
+
 def test_a_check_with_a_hidden_key_is_not_doubled() -> None:
     def preview(*lines: str) -> None:
         page.click("Import")

@@ -242,6 +242,46 @@ def test_a_false_alarm_counts_no_note_of_a_later_incident() -> None:
         page.sees("Nothing about it stays on the status pages.", "dialog")
 
 
+def test_a_note_goes_to_the_outages_of_its_card() -> None:
+    with shop(1, calm="1s") as (s, (page,)):
+        s.become("down", "shop", "search")
+        s.become("up", "search")
+        next_second()
+        s.become("down", "search")
+        s.become("up", "shop", "search")
+        rows = sorted((row for row in s.rows("history") if row["kind"] == "outage"), key=lambda row: row["start"])
+        latest = {row["check"]: row["id"] for row in rows}
+        assert len(rows) == 3, rows
+
+        page.go("checks?incident=shop")
+        page.click("Tell customers")
+        page.sees("Status pages show this note with the outage", "dialog")
+        page.submit("Publish", text="A disk was full.")
+        [note] = wait_for("the note", lambda: s.rows("note", "list"))
+        assert sorted(each["id"] for each in note["incidents"]) == sorted(latest.values()), (note, rows)
+
+        s.node.quctl("check", "remove", "search")
+        page.go("history?check=search")
+        page.sees("False alarm")
+        assert "Write a note" not in page.buttons()
+
+
+def test_a_relapse_keeps_the_published_steps() -> None:
+    def steps() -> list[tuple[str, ...]]:
+        [incident] = s.public("api/v2/incidents.json")["incidents"]
+        return [(step["id"], step["created_at"], step["status"], step["body"]) for step in incident["incident_updates"]]
+
+    with shop(0) as (s, _):
+        s.become("down", "shop")
+        s.node.quctl("note", "add", "We are on it.", "shop")
+        for state in "up", "down", "up":
+            published = steps()
+            s.become(state, "shop")
+            assert steps()[1:] == published
+        assert [step[2:] for step in steps()][:2] == [("monitoring", "shop is no longer down."),
+                                                      ("investigating", "shop is down again.")]
+
+
 def outages(s: Shop) -> list[tuple[int, bool]]:
     """For each row of shop, the number of its outages, and whether they count."""
     return [(row["outages"], not row.get("withdrawn_by")) for row in s.rows("history", "shop")

@@ -24,6 +24,17 @@ def test_the_failed_step_and_the_next_login():
             page.sees(f"{step} has failed.")
             assert re.search(r"The next login is in \d+m", page.text("main")), page.text("main")
         assert "Not reached" not in page.text("main")
+
+        refusing.password = "a third"
+        page.click("Edit")
+        page.click("Try")
+        page.click('Show "Login body"')
+        assert "--" not in page.text("dialog .outcome"), page.text("dialog .outcome")
+        page.click("Cancel")
+        for place in "checks/refused", "checks":
+            page.go(place)
+            page.sees("refused", "main")
+            assert "--" not in page.run("return document.querySelector('main').textContent")
         assert not page.exceptions, page.exceptions
 
 

@@ -75,9 +75,21 @@ def test_a_node_joins_and_is_removed_and_reset():
             wait_for("a new secret", lambda: (first.dir / "node.yaml").read_text() != with_old_secret)
             assert "Reset this node" not in page.buttons()
             other.go("nodes")
+            other.sees("this node was removed", "h1")
+            assert "offline" not in other.text(), other.text()
             other.activate("Reset this node")
             finish(other, "Reset")
             other.sees("Welcome to quptime")
+            other.sees("This node was reset", "#messages")
+            assert "quctl" not in other.text(), other.text()
+
+            # A node without an identity explains its errors too.
+            token, _ = upkeep.invite(page, first.advertise)
+            other.activate("Join a cluster")
+            send(other, "Join", token=token, name=first.name.upper(), advertise=second.advertise)
+            other.sees(f"There is already a node named {first.name}.", "#field-name-problem")
+            assert "quctl" not in other.text("dialog"), other.text("dialog")
+            finish(other, "Cancel")
             assert other.buttons() == ["Set up this host", "Join a cluster", "Make a token"]
 
 
@@ -128,6 +140,41 @@ def test_a_node_that_returns_is_not_removed_as_offline():
             assert len(rows(first, "node", "list")) == 3
             page.submit("Remove")
             assert len(rows(first, "node", "list")) == 2
+
+
+def test_without_a_quorum_the_page_refuses_by_itself():
+    with Cluster(2) as cluster:
+        first, second = cluster.up().nodes
+        refusal = first.quctl("node", "edit", second.name, f"--name={first.name.upper()}", check=False)
+        assert refusal.returncode != 0 and "differs only in its case" in refusal.stderr, refusal.stderr
+        with page_of(first) as page:
+            page.go("settings")
+            page.click("Set the address")
+            page.fill(cockpit_url="https://uptime.example.com")
+            second.kill()
+            page.sees("no quorum", "h1")
+            page.click("Save")
+            page.sees("No quorum", "dialog")
+            assert "EditCluster" not in first.text()
+
+
+def test_the_doctor_follows_the_heartbeat():
+    good, bad = harness.HttpTarget().start(), harness.HttpTarget().start()
+    bad.status = 404
+    with Cluster(1) as cluster, page_of(node := cluster.up().nodes[0]) as page:
+        node.quctl("cluster", "edit", f"--heartbeat-url={bad.url}")
+        page.go("settings")
+        page.sees("No node can call the heartbeat URL: status 404", "[data-key='If all nodes fail']")
+        page.click("Set the URL")
+        page.until("return scope.open")
+        page.run("""
+            const source = field("heartbeat_url").querySelector("select");
+            source.value = "secret";
+            source.dispatchEvent(new Event("change"));""")
+        page.submit("Save", heartbeat_url=good.url)
+        page.until("""
+            const said = document.querySelector("main").innerText;
+            return said.includes("Run again") && !said.includes("status 404");""")
 
 
 def test_a_join_names_the_checks_of_the_own_host():

@@ -64,6 +64,11 @@ def test_a_token_is_added_listed_and_removed() -> None:
 
         page.sees("Has 1 check.", CARD)
         page.sees("Sees checks with the tag preview.", CARD)
+        node.quctl("check", "add", "beat", "of-people", "--every=1d")
+        page.click("1 check")
+        page.sees("owner: ci", ".checks")
+        assert "of-people" not in page.text(".checks")
+        page.go("settings")
         assert secret not in page.text()
         page.click("Remove", row="ci")
         page.sees("This does not remove the 1 check of the owner ci.", "dialog")

@@ -150,7 +150,7 @@ void show_checks(const Context *context, const GPtrArray *checks, bool with_tags
 
                 state = check_state_text(check, now_realtime);
                 alerts = check_alerts_text(check->alerts);
-                votes = check_votes_text(check);
+                votes = check_votes_text(check, now_realtime);
                 table_add(table, check->check.id);
                 table_add(table, check->check.name);
                 table_add_color(table, state, check_state_color(check));

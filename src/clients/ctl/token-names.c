@@ -42,7 +42,6 @@ void token_names_warn_missing(Context *context, char *const *names) {
 
         short_list_append(list, missing, NAMES_SHOWN_MAX);
         warn("A backup has no tokens of the HTTP API, so these are not restored: %s. Their pipelines need "
-             "new "
-             "ones, from \"quctl token add\".",
-                        list->str);
+             "new ones%s.",
+                        list->str, shell_only(", from \"quctl token add\""));
 }

@@ -31,7 +31,19 @@ char *check_state_text(const CheckInfo *check, usec_t now_realtime) {
         return g_strdup_printf("%s (stale %s)%s", check_state_to_string(check->state), age, holds);
 }
 
-char *check_votes_text(const CheckInfo *check) {
+#define VOTES_LAG_USEC (5 * USEC_PER_SEC)
+
+/* A new state reaches the other nodes at once, and the votes for it a moment later. */
+static bool votes_lag(const CheckInfo *check, usec_t now_realtime) {
+        const bool has_majority_up = check->ok > check->total / 2;
+
+        return check->state == CHECK_DOWN && has_majority_up && !check->check.disabled &&
+               usec_sub(now_realtime, check->since) < VOTES_LAG_USEC;
+}
+
+char *check_votes_text(const CheckInfo *check, usec_t now_realtime) {
+        if (votes_lag(check, now_realtime))
+                return g_strdup_printf("?/%" G_GUINT64_FORMAT, check->total);
         /* "0/3" would suggest failed probes, but a failed probe always has a detail. */
         if (check->ok == 0 && !check->check.disabled &&
                         (check->stale_since > 0 || !check->detail || !*check->detail))

@@ -14,7 +14,7 @@ char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_deliv
 /* Table cells. Caller frees. */
 char *check_alerts_text(const GPtrArray *alerts); /* of NotifiedAlert: "oncall*,boss", or "-" */
 char *check_state_text(const CheckInfo *check, usec_t now_realtime);
-char *check_votes_text(const CheckInfo *check);
+char *check_votes_text(const CheckInfo *check, usec_t now_realtime);
 /* What fails, or else what is worth knowing about a healthy check. */
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime, bool for_people);
 /* instability_reason() in the client's time zone. until: CheckInfo.unstable_until. */

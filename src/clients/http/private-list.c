@@ -161,7 +161,8 @@ static void put_healthy_check(Writer *out, const Survey *survey, const CheckInfo
 static void put_check(Writer *out, const Survey *survey, const CheckInfo *check) {
         const ReportRow *report = private_reports_find(survey->reports, check->check.id);
         g_autofree char *holds = check_holds_phrase(check, survey->list->at);
-        g_autofree char *detail = check_reason(check, survey->list->at), *votes = check_votes_text(check);
+        g_autofree char *detail = check_reason(check, survey->list->at),
+                        *votes = check_votes_text(check, survey->list->at);
 
         emit(out, "<li>");
         put_name(out, survey, check);

@@ -206,7 +206,7 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
         case CHECK_RESPONSE:
                 return check->response_time > 0 ? text_response_time(check->response_time) : g_strdup("-");
         case CHECK_VOTES:
-                return check->check.type == CHECK_BEAT ? g_strdup("-") : check_votes_text(check);
+                return check->check.type == CHECK_BEAT ? g_strdup("-") : check_votes_text(check, now_realtime);
         case CHECK_ALERTS:
                 return check_alerts_text(check->alerts);
         case CHECK_TYPE:

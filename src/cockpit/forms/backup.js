@@ -5,7 +5,7 @@
 import { QUCTL, spawn } from "../host.js";
 import { outputOf } from "../surroundings/process.js";
 import { el } from "../ui/dom.js";
-import { showMessage } from "../ui/messages.js";
+import { errorContent, showMessage } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { saveFile } from "../ui/save-file.js";
 import { openForm } from "./form.js";
@@ -29,7 +29,7 @@ async function download(values, form) {
     if (error) {
         // Without a quorum, this may be the only copy that the user can get.
         const offer = file.size > 0 && button("Save as incomplete", () => saveFile(file, `${name}.incomplete`));
-        form.showOutcome(callout("bad", `The backup failed. ${error.message}`, offer), []);
+        form.showOutcome(callout("bad", errorContent(`The backup failed. ${error.message}`), offer), []);
         return false;
     }
     saveFile(file, name);

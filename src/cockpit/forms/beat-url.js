@@ -10,6 +10,7 @@ import { el, update } from "../ui/dom.js";
 import { callout } from "../ui/parts.js";
 import { folded, jobLines, serverLines } from "./beat-lines.js";
 import { openForm } from "./form.js";
+import { subjectOf } from "./object.js";
 import { EXPOSURE, offerServing, reachNote, readServing, serve } from "./serving.js";
 
 /**
@@ -83,12 +84,13 @@ export const showBeatUrls = check =>
     showPrinted(check.id, ["urls"], { asRoot: true, isServer: check.noun === "server" });
 
 /** @param {Check} check */
-export function replaceBeatUrl(check) {
+export async function replaceBeatUrl(check) {
     openForm({
         title: `Replace the URL of ${check.name}?`,
         intro: "The present URL stops working.",
         verb: "Replace",
         isDangerous: true,
+        subject: await subjectOf("Check", check.id),
         submit: (_, form) => showNewBeatUrl(check.id, check.noun === "server", form),
     });
 }

@@ -6,6 +6,7 @@ import { list } from "../host.js";
 import { currentCluster } from "../live.js";
 import { readCheck } from "../objects.js";
 import { surroundings } from "../surroundings.js";
+import { withLabels } from "../ui/advice.js";
 import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { actions, button, callout, icon, item, toneOf } from "../ui/parts.js";
@@ -40,7 +41,8 @@ function voteRow(vote) {
 /** @param {Trial} trial */
 function verdictOf({ state, text, votes }) {
     const isUnprobed = votes.length > 0 && votes.every(vote => vote.result === "abstained");
-    return callout(toneOf(state), isUnprobed ? "The probe has no result, so this check would miss outages." : text);
+    return callout(toneOf(state), isUnprobed ? "The probe has no result, so this check would miss outages."
+        : withLabels(text));
 }
 
 /** @param {Form} form */
@@ -90,6 +92,16 @@ function withheldHint(form, votes) {
 }
 
 /**
+ * The daemon names the setting that is at fault, which may be folded away.
+ * @param {Form} form
+ * @param {ExplainedVote[]} votes
+ */
+function fieldButton(form, votes) {
+    const control = votes.map(vote => form.control(vote.reason?.field || undefined)).find(Boolean);
+    return control && el("div", {}, button(`Show "${control.field.label}"`, () => form.reveal(control.field.name)));
+}
+
+/**
  * @param {Form} form
  * @param {string} id empty for a new check
  * @param {Partial<CheckSettings>} values
@@ -98,7 +110,8 @@ async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
     const hint = surroundings.explainFailure?.(form.values().target ?? "", trial.votes);
     const verdict = verdictOf(trial);
-    const offer = certificateHint(form, trial.votes) ?? withheldHint(form, trial.votes);
+    const offer = certificateHint(form, trial.votes) ?? withheldHint(form, trial.votes) ??
+        fieldButton(form, trial.votes);
     const voters = trial.voters_note && el("p", {}, trial.voters_note);
     form.showOutcome([verdict, voters, hint && callout("notice", hint), offer, trial.votes.map(voteRow)], warnings);
     return trial;

@@ -2,6 +2,7 @@
 // One field of a form: its label, widget, help and error.
 
 import { el, update } from "../ui/dom.js";
+import { errorContent } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
 import { makeWidget } from "./widgets.js";
 
@@ -79,7 +80,7 @@ export class Control {
     /** @param {string} text "" removes it */
     showProblem(text) {
         const [sentence, ...excerpt] = text.split("\n");
-        this.annotate([sentence, excerpt.length > 0 && el("pre", {}, excerpt.join("\n"))], text !== "");
+        this.annotate([errorContent(sentence), excerpt.length > 0 && el("pre", {}, excerpt.join("\n"))], text !== "");
     }
 
     /** @param {string[]} texts */

@@ -24,7 +24,8 @@ const effectsBlock = warnings => warnings.length > 0 &&
  * @returns {Promise<Content>} for the intro of the question
  */
 export function readRemovalEffects(action, method, targets) {
-    return ask(action, "PreviewWarnings", method, { targets }).then(([warnings]) => effectsBlock(warnings),
+    return ask(action, "PreviewWarnings", method, { targets }).then(
+        ([warnings]) => warnings.length > 0 && [el("p", {}, "After the removal:"), effectsBlock(warnings)],
         error => callout("notice", `The other effects are not known. ${sentenceOf(error.message)}`));
 }
 

@@ -6,6 +6,7 @@ import { call } from "../host.js";
 import { el } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { openForm } from "./form.js";
+import { revisionOf, settingsSubject } from "./revision.js";
 
 /** @type {Map<string, boolean>} */
 const isSetIn = new Map();
@@ -24,8 +25,10 @@ export async function hasHeartbeat(node) {
     return Boolean(isSetIn.get(version));
 }
 
-/** @param {boolean} isSet */
-export function editHeartbeat(isSet) {
+export async function editHeartbeat() {
+    const subject = await settingsSubject({ heartbeat_url: "URL" },
+        async node => ({ heartbeat_url: await hasHeartbeat(node) ? { kept: true } : "" }));
+    const isSet = subject.shown.heartbeat_url !== "";
     openForm({
         title: "Set the heartbeat URL",
         intro: el("p", {}, "The cluster calls this URL every minute while it has a quorum. " +
@@ -34,13 +37,14 @@ export function editHeartbeat(isSet) {
             name: "heartbeat_url", label: "URL", input: "line", secret: true,
             example: "https://heartbeat.example.com/TOKEN", help: isSet ? "To stop the calls, choose None." : "",
         }],
-        values: { heartbeat_url: isSet ? { kept: true } : "" },
+        values: subject.shown,
         verb: "Save",
+        subject,
         async submit(values, form) {
             const { heartbeat_url: url } = form.changes();
             if (url === undefined)
                 return;
-            await change("configure", "EditCluster", { heartbeat_url: url });
+            await change("configure", "EditCluster", { heartbeat_url: url, ...revisionOf(form.shown) });
             showMessage(url ? "Saved the heartbeat URL." : "Removed the heartbeat URL.");
         },
     });

@@ -2,7 +2,7 @@
 // Imports the checks of another monitor. quptime-import plans the addition, and the daemon checks and applies it.
 
 import { ask } from "../access.js";
-import { announceEdit, call, run } from "../host.js";
+import { announceEdit, call, readProperties, run } from "../host.js";
 import { el, update } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { callout } from "../ui/parts.js";
@@ -35,6 +35,11 @@ import { fileField, upload } from "./upload.js";
  * A plan, with the daemon's warnings about it. An import that offers status pages has a second one with them.
  * If the daemon refuses only the pages, the user can still import the rest.
  * @typedef {{plan: Plan, warnings: DocumentWarning[], refusal?: string}} Variant
+ */
+
+/**
+ * The variants that the values of the first form gave at a version of the configuration.
+ * @typedef {{variants: Variant[], values: Row, version: number, isRenewed?: boolean}} Planning
  */
 
 /** @typedef {import("./form.js").Form} Form */
@@ -132,17 +137,24 @@ function showNothingToImport(plan, details, follows) {
     });
 }
 
-/** @param {Variant[]} variants @param {Form} follows @param {boolean} withPages */
-function preview(variants, follows, withPages = false) {
+/** @param {Variant | undefined} variant */
+const additionsOf = variant =>
+    JSON.stringify([variant?.plan.checks.map(lineOf), variant?.plan.alerts, variant?.plan.pages]);
+
+/** @param {Planning} planning @param {Form} follows @param {boolean} withPages */
+function preview(planning, follows, withPages = false) {
+    const { variants } = planning;
+    const news = planning.isRenewed && callout("notice",
+        "Nothing was imported, because another user has changed the checks meanwhile. This preview is new.");
     /** @type {Form} */
     let form;
     const { plan, warnings, refusal } = variants[withPages ? 1 : 0];
-    const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(variants, form, isWanted));
+    const pages = pagesBox(variants[0].plan.offered_pages, withPages, isWanted => preview(planning, form, isWanted));
     const skipped = section("Skipped", plan.skipped_without_mark, true);
     const unattached = plan.unattached
         .map(({ text }) => callout("notice", `${text} The next step offers to attach it.`));
     if (!additionsText(plan)) {
-        const details = [pages, unattached, skipped, section("Warnings", plan.warnings, true)];
+        const details = [news, pages, unattached, skipped, section("Warnings", plan.warnings, true)];
         form = showNothingToImport(plan, details, follows);
         return;
     }
@@ -151,6 +163,7 @@ function preview(variants, follows, withPages = false) {
         follows,
         title: `Import ${additionsText(plan)}?`,
         intro: [
+            news,
             el("p", {}, plan.summary),
             pages,
             refusal && callout("bad", refusal),
@@ -163,6 +176,8 @@ function preview(variants, follows, withPages = false) {
         ],
         verb: "Import",
         async submit() {
+            if (await hasNewPreview())
+                return false;
             await ask("configure", "ApplyDocument", plan.configuration, { add: true }).finally(announceEdit);
             if (plan.pages.length > 0)
                 await removePageTag().catch(showError);
@@ -171,9 +186,23 @@ function preview(variants, follows, withPages = false) {
             if (plan.checks.length > 0)
                 await showImported(plan.checks, form);
             announcePages(plan.pages);
+            return true;
         },
     });
     form.dialog.querySelector("summary")?.focus(); // a second Enter must not skip the preview
+
+    /** A colleague may have imported the same file meanwhile. */
+    async function hasNewPreview() {
+        if ((await readProperties()).ConfigVersion === planning.version)
+            return false;
+        const now = await makePlans(planning.values, form);
+        if (!now)
+            return true;
+        if (additionsOf(now.variants[withPages ? 1 : 0]) === additionsOf(variants[withPages ? 1 : 0]))
+            return false;
+        preview({ ...now, isRenewed: true }, form, withPages && now.variants.length > 1);
+        return true;
+    }
 }
 
 /** @param {Plan} plan @returns {Promise<Variant>} */
@@ -189,6 +218,16 @@ async function variantOf(plan) {
     }
 }
 
+/** @param {Row} values @param {Form} form @returns {Promise<Planning | null>} null: the user has cancelled */
+async function makePlans(values, form) {
+    const { ConfigVersion: version } = await readProperties();
+    /** @type {Variant[]} */
+    const variants = [];
+    for (const plan of await readPlans(values, form) ?? [])
+        variants.push(await variantOf(plan));
+    return variants.length > 0 && form.dialog.open ? { variants, values, version } : null;
+}
+
 export function importChecks() {
     openForm({
         title: "Import checks",
@@ -196,12 +235,9 @@ export function importChecks() {
         fields: FIELDS,
         verb: "Preview",
         async submit(values, form) {
-            /** @type {Variant[]} */
-            const variants = [];
-            for (const plan of await readPlans(values, form) ?? [])
-                variants.push(await variantOf(plan));
-            if (variants.length > 0 && form.dialog.open)
-                preview(variants, form);
+            const planning = await makePlans(values, form);
+            if (planning)
+                preview(planning, form);
         },
     });
 }

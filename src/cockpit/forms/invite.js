@@ -10,7 +10,8 @@ import { callout } from "../ui/parts.js";
 import { namesText } from "../ui/words.js";
 import { copyable } from "./clipboard.js";
 import { openForm } from "./form.js";
-import { ADDRESS_FIELD, TWO_ARE_WEAKER, typedAddress } from "./node.js";
+import { ADDRESS_FIELD, TWO_ARE_WEAKER, nodeSubject, typedAddress } from "./node.js";
+import { revisionOf } from "./revision.js";
 
 const VALIDITY = "1h";
 const BEHIND_NAT = "If this host is behind NAT, choose \"Add a node\" instead.";
@@ -58,9 +59,10 @@ export async function inviteNode() {
         intro: el("p", {}, `Other hosts cannot reach this node at ${present}, so they could not join. ${BEHIND_NAT}`),
         fields: [ADDRESS_FIELD],
         verb: "Save and invite",
+        subject: nodeSubject(own),
         async submit(values, form) {
             const advertise = typedAddress(values, own);
-            await change("manage-peers", "EditNode", own.node_id, { advertise });
+            await change("manage-peers", "EditNode", own.node_id, { advertise, ...revisionOf(form.shown) });
             await showNewToken(advertise, peers, form);
         },
     });

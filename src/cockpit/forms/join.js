@@ -3,6 +3,7 @@
 
 import { change } from "../access.js";
 import { currentCluster } from "../live.js";
+import { splitError } from "../ui/advice.js";
 import { el } from "../ui/dom.js";
 import { openForm } from "./form.js";
 import { growthWarnings } from "./growth.js";
@@ -32,8 +33,11 @@ const tokenIn = pasted => pasted.replace(/^[^]*quctl\s+join\s/, "").replace(/\s-
  * @returns {never}
  */
 function throwWithButtons(error) {
-    throw error.field ? error : new Error(`${error.message}\nThe cluster's tab Nodes makes a new token, and edits ` +
-        "the address of a node. If the cluster is behind NAT, cancel, and choose \"Make a token\".");
+    if (error.field)
+        throw error;
+    const { fact, forShell } = splitError(error.message);
+    throw new Error(`${fact}\nThe cluster's tab Nodes makes a new token, and edits the address of a node. ` +
+        `If the cluster is behind NAT, cancel, and choose "Make a token". ${forShell}`.trim());
 }
 
 export function joinCluster() {

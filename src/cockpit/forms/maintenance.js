@@ -11,7 +11,8 @@ import { openForm } from "./form.js";
 import { followHeadlines, headlinesBlock, readHeadlines } from "./headlines.js";
 import { TAGS_HELP } from "./names.js";
 import { DURATION, REASON } from "./on-call.js";
-import { savingOnto } from "./revision.js";
+import { subjectOf } from "./object.js";
+import { labelled, revisionOf } from "./revision.js";
 
 /** @typedef {Partial<Maintenance & {when: string, days: string, time: string, zone: string}>} Values of the form */
 
@@ -151,15 +152,15 @@ async function readWindow(id) {
     return { ...row, ...await usualTimes(), ...times };
 }
 
-/** @param {MaintenanceInfo} shown @param {import("./form.js").Form} form */
-async function saveWindow(shown, form) {
+/** @param {import("./form.js").Form} form */
+async function saveWindow(form) {
+    const shown = /** @type {MaintenanceInfo} */ (form.shown);
     const emptied = { start: "", schedule: "", checks: [], tags: [], reason: "", duration: "" };
     const wanted = { ...emptied, ...form.control("announce") && { announce: "" }, ...windowOf(form.values()) };
     const changes = changesFrom(shown, wanted);
     if (isSame(changes, {}))
         return;
-    const fields = { ...changes, ...shown.revision > 0 && { revision: shown.revision } }; // LEVEL_MIN shows none
-    await change(actionFor({ ...shown, ...changes }), "EditWindow", shown.id, fields);
+    await change(actionFor({ ...shown, ...changes }), "EditWindow", shown.id, { ...changes, ...revisionOf(shown) });
     showMessage("Saved the maintenance.");
 }
 
@@ -172,18 +173,32 @@ export async function editMaintenance(id) {
         fields: [when, ...allowedFields().slice(1)],
         values: row,
         verb: "Save",
-        submit: savingOnto(row, () => readWindow(row.id), saveWindow),
+        subject: { ...await subjectOf("Window", row.id, () => readWindow(row.id)), shown: row },
+        submit: (_, form) => saveWindow(form),
     });
     showPublicEffect(opened, row);
     return opened;
 }
 
+/**
+ * The period of an announced reboot has no window, and no one edits it.
+ * @param {string} name
+ */
+async function windowSubject(name) {
+    const found = (await list("ListWindows")).find(row => row.name === name || row.id === name);
+    if (!found)
+        return undefined;
+    const subject = await subjectOf("Window", found.id);
+    return { ...subject, fields: [...subject.fields, ...labelled({ until: "End" })] };
+}
+
 /** @param {string} name */
-export function extendMaintenance(name) {
+export async function extendMaintenance(name) {
     openForm({
         title: `Extend the maintenance ${name}`,
         fields: [{ ...DURATION, label: "By" }],
         verb: "Extend",
+        subject: await windowSubject(name),
         async submit({ duration = DURATION.default }) {
             await change("on-call", "ExtendWindow", name, duration);
             showMessage("Extended the maintenance.");
@@ -201,6 +216,7 @@ export async function endMaintenance(name) {
             headlinesBlock(headlines),
         ],
         verb: "End",
+        subject: await windowSubject(name),
         async submit() {
             await change("on-call", "EndWindow", name);
             showMessage("Ended the maintenance.");

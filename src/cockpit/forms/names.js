@@ -15,8 +15,8 @@ const NAMES_PER_CALL = 1000;
 export const TAGS_HELP = "A check needs only one of the chosen tags. A combination such as shop+prod needs both";
 
 /** @returns {Promise<CheckName[]>} of all checks that the list has */
-export function readNames() {
-    return cached(`names${currentCluster()?.node.ConfigVersion}`, async () => {
+export function readNames(version = currentCluster()?.node.ConfigVersion) {
+    return cached(`names${version}`, async () => {
         const names = [];
         for (let offset = 0, total = 1; offset < total; offset += NAMES_PER_CALL) {
             let rows;

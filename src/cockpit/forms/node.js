@@ -3,6 +3,7 @@
 
 import { change, may } from "../access.js";
 import { list } from "../host.js";
+import { rowWithId } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { showMessage, showWarning } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
@@ -10,6 +11,7 @@ import { namesText } from "../ui/words.js";
 import { changesFrom, isSame } from "./control.js";
 import { guardEdit, readRemovalEffects } from "./effects.js";
 import { closingForm, openForm } from "./form.js";
+import { labelled, removeAsShown, revisionOf } from "./revision.js";
 import { offerServing, readServing } from "./serving.js";
 
 export const TWO_ARE_WEAKER = "Two nodes are weaker than one, until the third is there. If either of the two fails, " +
@@ -58,22 +60,39 @@ export async function offerToServe() {
     return serving && closingForm(offerServing(serving, "This host serves no status pages, and takes no beats."));
 }
 
+/** @param {PeerInfo} peer @returns {import("./revision.js").Subject} */
+export function nodeSubject(peer) {
+    /** @param {PeerInfo} row */
+    const valuesOf = row => ({ ...row, id: row.node_id, outbound_only: !row.advertise });
+    return {
+        name: `node ${peer.name}`,
+        shown: valuesOf(peer),
+        read: async () => rowWithId((await list("ListPeers")).map(valuesOf), peer.node_id),
+        fields: labelled({ name: "Name", advertise: "Address", joining: "Joining" }),
+    };
+}
+
 /** @param {PeerInfo} peer */
 export function editNode(peer) {
+    const subject = nodeSubject(peer);
+    /** @type {import("./form.js").Form} */
     const form = openForm({
         title: `Edit node ${peer.name}`,
         fields: [{ name: "name", label: "Name", input: "line", required: true }, ADDRESS_FIELD, OUTBOUND_FIELD],
-        values: { ...peer, outbound_only: !peer.advertise },
+        values: subject.shown,
         verb: "Save",
+        subject,
         async submit(values) {
             const name = demand(values, "name");
             const advertise = values.outbound_only ? "" : typedAddress(values, peer);
-            const changes = changesFrom(peer, { name, advertise });
+            const changes = changesFrom(form.shown, { name, advertise });
             if (isSame(changes, {}))
                 return true;
             if (!await mayEdit())
                 return false;
-            await change("manage-peers", "EditNode", peer.node_id, changes);
+            /** @type {Row} */
+            const fields = { ...changes, ...revisionOf(form.shown) };
+            await change("manage-peers", "EditNode", peer.node_id, fields);
             showMessage(`Saved node ${name}.`);
             return true;
         },
@@ -131,6 +150,7 @@ export async function removeNode(peer, peers) {
             throw new Error(`${peer.name} has returned, and is not removed yet. To remove it, choose Remove again.`);
     }
 
+    /** @type {import("./form.js").Form} */
     const form = openForm({
         title: `Remove node ${peer.name}?`,
         intro: facts,
@@ -141,9 +161,10 @@ export async function removeNode(peer, peers) {
         }],
         verb: "Remove",
         isDangerous: true,
+        subject: nodeSubject(peer),
         async submit({ rotate }) {
             await demandNoReturn();
-            await change("manage-peers", "RemoveNode", peer.node_id);
+            await removeAsShown("manage-peers", "Node", peer.node_id, form.shown);
             if (!rotate)
                 showWarning("The removed host still knows the cluster secret.", null);
             const isRotated = rotate && await rotateSecret();

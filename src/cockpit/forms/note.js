@@ -3,6 +3,7 @@
 
 import { change } from "../access.js";
 import { call, list } from "../host.js";
+import { rowWithId } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { showMessage } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
@@ -10,6 +11,7 @@ import { namesText, timeText } from "../ui/words.js";
 import { openForm } from "./form.js";
 import { newsOf, readSituation, warningOf } from "./note-news.js";
 import { followDraft, previewNote } from "./preview.js";
+import { labelled } from "./revision.js";
 import { makeWidget } from "./widgets.js";
 
 /** @typedef {import("./preview.js").NoteDraft} NoteDraft */
@@ -305,10 +307,12 @@ export async function explainOutages(outages) {
     if (outages.some(outage => !outage.end))
         return writeNote(checks);
     const ids = servicesOf(checks, await list("ListPublicChecks")).map(({ id }) => id);
+    const starts = [...new Set(outages.map(({ start }) => start).sort().map(start => timeText(start)))];
     const wasDown = checks.some(({ id }) => ids.includes(id));
     return openNoteForm(() => ({
         title: `Explain the outage of ${namesText(checks, 1)}`,
-        intro: `Status pages show this note with the outage of ${timeText(outages[0].start)}.`,
+        intro: `Status pages show this note with the ${starts.length > 1 ? "outages" : "outage"} of ` +
+            `${starts.join(" and ")}.`,
         fields: [TITLE, TEXT],
     }), values => ({ ...values, ...!wasDown && { impact: "minor" }, status: "resolved", checks: ids, incidents }));
 }
@@ -339,13 +343,20 @@ export function correctNote(note) {
 }
 
 /** @param {NoteInfo} note */
-export function withdrawNote({ id, thread, checks, all, text }) {
+export function withdrawNote(note) {
+    const { id, thread, checks, all, text } = note;
     const withdrawal = { id, thread, checks, all, text: "" };
     const form = openForm({
         title: "Withdraw this note?",
         intro: text,
         verb: "Withdraw",
         isDangerous: true,
+        subject: {
+            name: "the note",
+            shown: note,
+            read: async () => rowWithId((await list("ListNotes")).map(row => ({ ...row, name: row.id })), id),
+            fields: labelled({ title: "Title", text: "Text", status: "Status" }),
+        },
         async submit() {
             await change("announce", "AddNote", withdrawal);
             showMessage("Withdrew the note.");

@@ -2,7 +2,8 @@
 // What checks and alerts share. Their fields come from ListFields().
 
 import { change, readWarnings } from "../access.js";
-import { fieldsOf, isSet } from "../objects.js";
+import { list } from "../host.js";
+import { fieldsOf, isSet, readCheck, rowWithId } from "../objects.js";
 import { surroundings } from "../surroundings.js";
 import { el } from "../ui/dom.js";
 import { clearMessages, showError, showMessage, takeEdited, withEdited } from "../ui/messages.js";
@@ -11,7 +12,7 @@ import { guardEdit, readRemovalEffects } from "./effects.js";
 import { openForm } from "./form.js";
 import { headlinesBlock, readHeadlines } from "./headlines.js";
 import { withOneListOfAlerts } from "./notified.js";
-import { savingOnto } from "./revision.js";
+import { labelled, removeAsShown } from "./revision.js";
 import { withTimeZone } from "./schedule.js";
 
 /** @typedef {import("./form.js").Form} Form */
@@ -23,6 +24,35 @@ const REMOVAL_EFFECTS = {
     Window: "The maintenance ends, with all its future occurrences.",
     Page: "Its address stops working. The checks and their history stay.",
 };
+
+/** ListFields() describes neither of these. */
+const LABELS = {
+    Window: {
+        name: "Name", all: "All checks", checks: "Checks", tags: "Tags", start: "Start", schedule: "Repeats",
+        duration: "Duration", reason: "Reason", announce: "Announcement",
+    },
+    Page: {
+        name: "Name", title: "Title", description: "Description", checks: "Checks", tags: "Tags", groups: "Groups",
+        labels: "Labels", links: "Links", url: "Address", language: "Language", time_zone: "Time zone", logo: "Logo",
+    },
+};
+
+/**
+ * @param {Noun | "Window" | "Page"} noun
+ * @param {string} id or the name
+ * @param {() => Promise<Row>} read
+ * @returns {Promise<import("./revision.js").Subject>}
+ */
+export async function subjectOf(noun, id, read = () => readObject(noun, id)) {
+    const shown = await read();
+    const fields = noun === "Window" || noun === "Page" ? labelled(LABELS[noun])
+        : [...await fieldsOf(noun, shown.type), ...labelled({ disabled: "Disabled" })];
+    return { name: `the ${noun === "Window" ? "maintenance" : noun.toLowerCase()} ${shown.name}`, shown, read, fields };
+}
+
+/** @param {Noun | "Window" | "Page"} noun @param {string} id @returns {Promise<Row>} */
+const readObject = async (noun, id) =>
+    noun === "Check" ? readCheck(id) : rowWithId(/** @type {Named[]} */ (await list(`List${noun}s`)), id);
 
 /**
  * The fields as a form shows them. A section is unfolded if the object has a value in it.
@@ -120,18 +150,20 @@ export async function reportSaved(form, text, version, edit) {
  * @param {() => string} [options.remark] follows the sentence that confirms the save
  */
 export async function editObject(noun, read, editAgain, maySave, { pageFields = [], remark = () => "" } = {}) {
-    const row = await read();
+    const subject = await subjectOf(noun, "", read);
+    const row = /** @type {T} */ (subject.shown);
     const form = openForm({
         title: `Edit ${row.name}`,
         fields: noun === "Page" ? pageFields : await formFieldsOf(noun, row),
         values: row,
         verb: "Save",
-        submit: savingOnto(row, read, save),
+        subject,
+        submit: save,
     });
     const mayEdit = guardEdit(form, "configure", `Edit${noun}`, row.id, "owner" in row && Boolean(row.owner));
 
-    /** @param {T} shown */
-    async function save({ revision }) {
+    async function save() {
+        const { revision } = form.shown;
         if (Object.keys(form.changes()).length === 0)
             return true;
         if (!await mayEdit() || !await maySave(form, row))
@@ -165,7 +197,8 @@ export async function removeObject(noun, object) {
     const action = noun === "Window" ? "on-call" : "configure";
     const method = /** @type {const} */ (`Remove${noun}`);
     const isOnPages = noun === "Check" || noun === "Window";
-    const [headlines, effects] = await Promise.all([
+    const [subject, headlines, effects] = await Promise.all([
+        subjectOf(noun, object.id),
         isOnPages ? readHeadlines(action, { method, targets: [object.id] }) : [],
         readRemovalEffects(action, method, [object.id]),
     ]);
@@ -174,8 +207,9 @@ export async function removeObject(noun, object) {
         intro: [el("p", {}, REMOVAL_EFFECTS[noun]), effects, headlinesBlock(headlines)],
         verb: "Remove",
         isDangerous: true,
+        subject,
         async submit(_, form) {
-            await change(action, method, object.id);
+            await removeAsShown(action, noun, object.id, form.shown);
             showMessage(`Removed ${object.name}.`);
             form.leadTo(cockpit.location.path.slice(0, 1));
         },

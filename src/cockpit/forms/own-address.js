@@ -7,15 +7,16 @@ import { el } from "../ui/dom.js";
 import { phoneGuideLink } from "../ui/manual.js";
 import { showMessage } from "../ui/messages.js";
 import { openForm } from "./form.js";
+import { revisionOf, settingsSubject } from "./revision.js";
 
-/** @param {string} url "" ends the links */
-export async function saveAddress(url) {
-    await change("configure", "EditCluster", { cockpit_url: url });
+/** @param {string} url "" ends the links @param {Row} shown the settings, if a form has shown them */
+export async function saveAddress(url, shown = {}) {
+    await change("configure", "EditCluster", { cockpit_url: url, ...revisionOf(shown) });
     showMessage(url ? `Messages now link to ${url}.` : "Messages no longer link to this page.");
 }
 
 /** @param {string} address the present one, or "" */
-export function editAddress(address) {
+export async function editAddress(address) {
     openForm({
         title: "Link messages to this page",
         intro: el("p", {}, phoneGuideLink(surroundings.phoneGuide)),
@@ -25,6 +26,8 @@ export function editAddress(address) {
         }],
         values: { cockpit_url: address || surroundings.address },
         verb: "Save",
-        submit: ({ cockpit_url: url = "" }) => saveAddress(url.trim().replace(/#.*/, "")), // a pasted one names a tab
+        subject: await settingsSubject({ cockpit_url: "Address" }, node => ({ cockpit_url: node.CockpitUrl })),
+        // A pasted address names a tab.
+        submit: ({ cockpit_url: url = "" }, form) => saveAddress(url.trim().replace(/#.*/, ""), form.shown),
     });
 }

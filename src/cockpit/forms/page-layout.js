@@ -66,7 +66,7 @@ export class Layout {
      * @returns {CheckName}
      */
     find(reference) {
-        return this.byId.get(reference) ?? this.byName.get(reference) ?? { id: reference, name: reference, tags: [] };
+        return this.byId.get(reference) ?? this.byName.get(reference) ?? { id: reference, name: reference, tags: [], revision: 0 };
     }
 
     /**

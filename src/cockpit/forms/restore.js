@@ -7,6 +7,7 @@ import { QUCTL, announceEdit, call, readProperties, spawn } from "../host.js";
 import { surroundings } from "../surroundings.js";
 import { outputOf } from "../surroundings/process.js";
 import { el } from "../ui/dom.js";
+import { errorContent } from "../ui/messages.js";
 import { button, callout } from "../ui/parts.js";
 import { countText, sentenceOf, timeText } from "../ui/words.js";
 import { closingForm, openForm } from "./form.js";
@@ -35,7 +36,7 @@ function describe(file, { created, differences, warnings }) {
     return [
         el("p", {}, el("b", {}, created ? `Backup of ${timeText(created)}` : "Backup"), `: ${counts.join(", ")}.`),
         file.name.endsWith(".incomplete") && callout("notice", "This backup is incomplete. It may lack changes."),
-        warnings.map(text => callout("notice", text)),
+        warnings.map(text => callout("notice", errorContent(text))),
     ];
 }
 
@@ -58,7 +59,7 @@ async function showRestored(warnings, follows) {
             el("p", {}, "If no node has an address of the old nodes, give each server and job its new URL."),
             await offerNewAddress(),
             await offerToServe(),
-            warnings.map(text => callout("notice", text))),
+            warnings.map(text => callout("notice", errorContent(text)))),
         verb: "Done",
     });
 }

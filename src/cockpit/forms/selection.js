@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Forms that change all checks that are ticked in the list.
 
-import { list } from "../host.js";
+import { list, readProperties } from "../host.js";
 import { fieldsOf } from "../objects.js";
 import { el, update } from "../ui/dom.js";
 import { clearMessages } from "../ui/messages.js";
@@ -13,6 +13,7 @@ import { headlinesBlock, readHeadlinesOfChecks } from "./headlines.js";
 import { editChecks, removeTogether } from "./many-checks.js";
 import { readNames } from "./names.js";
 import { servicesOf } from "./page-layout.js";
+import { labelled } from "./revision.js";
 
 /**
  * @typedef {(onChanged: import("./many-checks.js").OnChanged) => Promise<void>} SelectionAction
@@ -28,6 +29,25 @@ const refusal = (field, text) => Object.assign(new Error(text), { field });
 function ownersBlock(checks) {
     const owned = checks.filter(check => check.owner);
     return owned.length > 0 && callout("notice", `A pipeline manages ${namesText(owned)}, and will undo this change.`);
+}
+
+/**
+ * Each check is one field, with its revision as a value that is not shown. A removed check keeps its last one.
+ * @param {Check[]} checks
+ * @returns {Promise<import("./revision.js").Subject>}
+ */
+async function selectionSubject(checks) {
+    /** @type {Row} */
+    const revisions = {};
+
+    async function read() {
+        for (const { id, revision } of await readNames((await readProperties()).ConfigVersion))
+            revisions[`check ${id}`] = { revision };
+        return { ...revisions };
+    }
+
+    const fields = labelled(Object.fromEntries(checks.map(({ id, name }) => [`check ${id}`, name])));
+    return { name: "a selected check", shown: await read(), read, fields };
 }
 
 /** @param {CheckName[]} checks @param {CheckName[]} others */
@@ -91,6 +111,7 @@ export async function changeInterval(checks, changeSelected) {
         ],
         fields: times.map(field => ({ ...field, section: "", placeholder: "Unchanged" })),
         verb: "Save",
+        subject: await selectionSubject(probed),
         async submit({ interval, timeout }) {
             if (!interval && !timeout)
                 throw refusal("interval", "enter an interval or a timeout");
@@ -123,6 +144,7 @@ export async function removeChecks(checks, changeSelected) {
         ],
         verb: "Remove",
         isDangerous: true,
+        subject: await selectionSubject(checks),
         submit: () => changeSelected("Removed", remove),
     });
 }

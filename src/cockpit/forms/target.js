@@ -1,10 +1,27 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The name of a new check follows its target, until the user sets it. Only a connection string or the port of MySQL
+// The name of a new check follows its target, until the user sets it. Only a scheme or the port of MySQL
 // changes the kind. Any other HOST:PORT is a URL, because a TCP check stays up while a service answers with errors.
 
 import { call } from "../host.js";
 import { followConnectionString, onWholeTarget } from "./connection-string.js";
 import { fieldsOfNew, followKind } from "./object.js";
+
+const SCHEME_OF_A_KIND = /^\s*(tcp|udp|tls|dns|icmp):\/\/([^/\s]+)\/?\s*$/i;
+
+/**
+ * "tcp://db:5432" is the tcp check of db:5432. The daemon splits the schemes that may have a login.
+ * @param {import("./form.js").Form} form
+ * @param {string} target
+ */
+async function followScheme(form, target) {
+    const [, kind, address] = SCHEME_OF_A_KIND.exec(target) ?? [];
+    const [choice, input] = ["type", "target"].map(name => form.control(name)?.input);
+    if (!kind || !choice || input?.value !== target)
+        return;
+    choice.value = kind.toLowerCase();
+    input.value = address;
+    await followKind(form, "Check");
+}
 
 /**
  * MySQL blocks a host whose probes do not log in. The kind stays if the user has set a field that mysql lacks.
@@ -59,6 +76,7 @@ export function followTarget(form) {
         if (name === "type")
             enqueue(() => followKind(form, "Check"));
     });
+    onWholeTarget(form, target => enqueue(() => followScheme(form, target)));
     onWholeTarget(form, target => enqueue(() => followPort(form, target)));
     followConnectionString(form, enqueue); // last, because each step removes the error of the one before
     return () => pending;

@@ -3,6 +3,7 @@
 
 import { change } from "../access.js";
 import { call, list } from "../host.js";
+import { rowWithId } from "../objects.js";
 import { el } from "../ui/dom.js";
 import { manualLink } from "../ui/manual.js";
 import { showMessage } from "../ui/messages.js";
@@ -11,6 +12,7 @@ import { saveFile } from "../ui/save-file.js";
 import { countText } from "../ui/words.js";
 import { copyable } from "./clipboard.js";
 import { openForm } from "./form.js";
+import { labelled } from "./revision.js";
 
 /** @type {Field[]} each has the name of its right */
 const RIGHTS = [
@@ -99,7 +101,8 @@ export function addToken() {
 }
 
 /** @param {TokenInfo} token */
-export function removeToken({ name, owner, checks, windows }) {
+export function removeToken(token) {
+    const { name, owner, checks, windows } = token;
     const owned = [checks > 0 && countText(checks, "check"), windows > 0 && countText(windows, "maintenance window")]
         .filter(Boolean).join(" and ");
     openForm({
@@ -108,6 +111,12 @@ export function removeToken({ name, owner, checks, windows }) {
             owned && ` This does not remove the ${owned} of the owner ${owner}.`),
         verb: "Remove",
         isDangerous: true,
+        subject: { // a token is never edited, but another one can take its name
+            name: `the token ${name}`,
+            shown: token,
+            read: async () => rowWithId((await list("ListTokens")).map(row => ({ ...row, id: row.name })), name),
+            fields: labelled({ created: "Added", owner: "Owner", tags: "Tags", allow: "Rights" }),
+        },
         async submit() {
             await change("manage-trust", "RemoveToken", name);
             showMessage(`Removed the token ${name}.`);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The results of the user's actions. Only a success disappears by itself.
 
+import { splitError } from "./advice.js";
 import { byId, el } from "./dom.js";
+import { shortDuration } from "./words.js";
 
 const SUCCESS_MS = 5000;
 const UNDO_MS = 15000;
@@ -11,13 +13,16 @@ const EDITED_MAX = 8;
 /** @type {Set<string>} what has been replaced since the last message; an edit of many checks repeats a line */
 const edited = new Set();
 
+/** @param {string} value "1m0s" becomes "1m". A text of the user is in quotes, and stays. */
+const shortValue = value => value.replace(/^(\d+h)?\d+m0s\b/, shortDuration);
+
 /**
  * The next message lists these fields.
  * @param {EditedField[]} rows
  */
 export function noteEdited(rows) {
     for (const { label, from, to } of rows)
-        edited.add(from === to ? `${label}: changed` : `${label}: ${from} → ${to}`);
+        edited.add(from === to ? `${label}: changed` : `${label}: ${shortValue(from)} → ${shortValue(to)}`);
 }
 
 /** @returns {string[]} the noted lines, which are then forgotten */
@@ -27,8 +32,15 @@ export function takeEdited() {
     return lines.length > EDITED_MAX ? [...lines.slice(0, EDITED_MAX), `and ${lines.length - EDITED_MAX} more`] : lines;
 }
 
-/** @param {string} text @param {string[]} lines of takeEdited() */
+/** @param {Content} text @param {string[]} lines of takeEdited() */
 export const withEdited = (text, lines) => [text, ...lines.map(line => el("span", { class: "edited" }, line))];
+
+/** @param {string} text what only a shell can do is folded away, and marked so */
+export function errorContent(text) {
+    const { fact, forShell } = splitError(text);
+    const summary = el("summary", {}, "How to fix it in a shell");
+    return [fact, forShell && el("details", { class: "small" }, summary, forShell)];
+}
 
 /** @param {Tone} tone @param {Content[]} content */
 function addMessage(tone, ...content) {
@@ -49,7 +61,7 @@ export function showMessage(text, tone = "good", action = null, lines = takeEdit
         byId("messages").querySelector(".good")?.remove();
     const dismiss = () => message.remove();
     /** @type {HTMLElement} */
-    const message = addMessage(tone, el("p", {}, withEdited(text, lines)),
+    const message = addMessage(tone, el("p", {}, withEdited(tone === "bad" ? errorContent(text) : text, lines)),
         el("div", { onclick: dismiss }, action));
     if (tone === "good")
         setTimeout(dismiss, action || lines.length > 0 ? UNDO_MS : SUCCESS_MS);

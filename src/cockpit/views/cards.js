@@ -51,7 +51,10 @@ const isOpen = card => needsPerson(card) || (opened.get(card.id) ?? Boolean(card
 async function readOutages({ since, until }, checks) {
     const to = new Date(Date.parse(until) + 1000).toISOString();
     const { incidents } = await readIncidents({ checks: checks.map(({ id }) => id), from: since, to });
-    return incidents.filter(row => row.kind === "outage" && !row.withdrawn_by);
+    const outages = incidents.filter(row => row.kind === "outage" && !row.withdrawn_by)
+        .sort((a, b) => a.start.localeCompare(b.start));
+    // A card has the latest outage of each check, but its time may also reach an earlier one.
+    return [...new Map(outages.map(row => [row.check_id, row])).values()];
 }
 
 /* ---- the parts of a card ---- */

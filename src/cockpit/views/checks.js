@@ -166,6 +166,7 @@ function row(check, cluster, cards, tags = check.tags) {
         el("div", { class: "name" },
             el("a", { href: addressOfCheck(check.id) }, check.name),
             tags.map(tag => badge(tag)),
+            check.owner && badge(`owner: ${check.owner}`),
             el("p", { class: "small dim clipped" },
                 el("span", { class: "kind" }, check.noun), check.target)),
         el("div", { class: "state" },

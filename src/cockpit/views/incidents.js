@@ -96,14 +96,15 @@ function remarks(incident) {
 
 /** @param {IncidentRow} incident */
 function buttonsOf(incident) {
+    const mayExplain = may("announce") && !incident.removed; // no page shows a removed check
     if (incident.kind === "unstable")
-        return may("announce") && button("Write a note", () => explainUnstablePeriod(incident), "quiet");
+        return mayExplain && button("Write a note", () => explainUnstablePeriod(incident), "quiet");
     if (incident.kind !== "outage" || incident.planned)
         return null;
     if (isWithdrawn(incident))
         return may("configure") && button("It was real", () => reinstateOutage(incident), "quiet");
     return [
-        may("announce") && button("Write a note", () => explainOutages([incident]), "quiet"),
+        mayExplain && button("Write a note", () => explainOutages([incident]), "quiet"),
         may("configure") && incident.end && button("False alarm", () => withdrawOutage(incident), "quiet"),
     ];
 }

@@ -22,7 +22,7 @@ function row(period, nodes) {
             `Covers ${period.all ? "all checks" : checks.join(", ")}`,
             period.tags.map(tag => badge(tag))),
         el("p", { class: "small" }, period.reason),
-        el("p", { class: "small" }, period.announce && `Announced: ${period.announce}`),
+        el("p", { class: "small" }, period.announce && `Text for status pages: ${period.announce}`),
     ];
     return item(period.id, null, content, may("on-call") && [
         period.active && button("Extend", () => forms.extendMaintenance(period.name), "quiet"),

@@ -57,9 +57,11 @@ function membershipNote({ overview, summary, node, hasQuorum }) {
 export async function nodesView(cluster) {
     const [peers, invitations] = await Promise.all([list("ListPeers"), list("ListInvitations")]);
     const mayChange = may("manage-peers") && cluster.hasQuorum;
+    const isRemoved = !cluster.hasQuorum && cluster.overview.problems.some(({ kind }) => kind === "node-removed");
     const waysToGrow = actions(button("Add a node", addNode, "primary"), button("Invite a node", inviteNode));
     return card("Nodes", mayChange && waysToGrow,
         membershipNote(cluster),
-        cluster.summary.nodes.map(node => nodeRow(node, peers, mayChange)),
+        // A removed node knows nothing about the others.
+        cluster.summary.nodes.filter(node => node.self || !isRemoved).map(node => nodeRow(node, peers, mayChange)),
         invitations.map(invitation => invitationRow(invitation, mayChange)));
 }

@@ -11,17 +11,17 @@ import { redraw } from "../live.js";
 import { el } from "../ui/dom.js";
 import { manualLink } from "../ui/manual.js";
 import { actions, badge, button, card, icon, item, titled, toneOf } from "../ui/parts.js";
-import { timeText } from "../ui/words.js";
+import { sentenceOf, timeText } from "../ui/words.js";
 import { tokensCard } from "./tokens.js";
 
 const VERDICTS = ["fail", "warn", "ok"];
 
 /**
- * The doctor connects to mail servers, so it runs once for each visit, and when the nodes change.
+ * The doctor connects to mail servers, so it runs once for each visit, and when the nodes or the settings change.
  * @type {{at: number, findings?: Finding[]}?}
  */
 let diagnosis = null;
-let diagnosedNodes = "";
+let diagnosedState = "";
 cockpit.addEventListener("locationchanged", () => { diagnosis = null; });
 
 async function diagnose() {
@@ -45,17 +45,20 @@ function generalCard({ CockpitUrl: address, Version: version }) {
         row("Version", `This node runs quptime ${version}.`, manualLink("Manual")));
 }
 
-/** @param {Problem | undefined} failure */
-const heartbeatText = failure => failure ? el("span", { class: "bad" }, `Set, but failing. ${failure.fact}.`)
-    : "Set. That service notifies you when the calls stop.";
+/** @param {Problem | undefined} failure only the doctor knows its cause */
+function heartbeatText(failure) {
+    if (!failure)
+        return "Set. That service notifies you when the calls stop.";
+    const finding = diagnosis?.findings?.find(({ name, verdict }) => name === "heartbeat" && verdict === "fail");
+    return el("span", { class: "bad" }, `Set, but failing. ${sentenceOf(finding?.detail ?? failure.fact)}.`);
+}
 
-/** @param {boolean} isHeartbeatSet @param {Problem[]} problems */
-function precautionsCard(isHeartbeatSet, problems) {
+/** @param {boolean} isHeartbeatSet @param {Problem | undefined} failure of the heartbeat */
+function precautionsCard(isHeartbeatSet, failure) {
     return card("If all nodes fail", null,
         row("Heartbeat URL",
-            isHeartbeatSet ? heartbeatText(problems.find(({ kind }) => kind === "heartbeat-failing"))
-                : "Not set. Only an outside service can notify you then.",
-            may("configure") && button("Set the URL", () => editHeartbeat(isHeartbeatSet))),
+            isHeartbeatSet ? heartbeatText(failure) : "Not set. Only an outside service can notify you then.",
+            may("configure") && button("Set the URL", editHeartbeat)),
         row("Backup", "An administrator can save the configuration and the history in one file.",
             isAdministrator() && button("Download a backup", downloadBackup)));
 }
@@ -82,9 +85,11 @@ function doctorCard() {
 export async function settingsView({ node, overview }) {
     const [peers, tokens, isHeartbeatSet] =
         await Promise.all([list("ListPeers"), list("ListTokens"), hasHeartbeat(node)]);
-    const nodes = JSON.stringify(peers.map(peer => [peer.name, peer.advertise, peer.joining]));
-    if (!diagnosis || nodes !== diagnosedNodes)
+    const failure = overview.problems.find(({ kind }) => kind === "heartbeat-failing");
+    const state = JSON.stringify(
+        [peers.map(peer => [peer.name, peer.advertise, peer.joining]), node.SettingsRevision, failure?.fact]);
+    if (!diagnosis || state !== diagnosedState)
         diagnose();
-    diagnosedNodes = nodes;
-    return [generalCard(node), precautionsCard(isHeartbeatSet, overview.problems), tokensCard(tokens), doctorCard()];
+    diagnosedState = state;
+    return [generalCard(node), precautionsCard(isHeartbeatSet, failure), tokensCard(tokens), doctorCard()];
 }

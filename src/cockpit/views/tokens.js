@@ -22,13 +22,18 @@ function scopeText({ all, tags, allow, targets }) {
 }
 
 /** @param {TokenInfo} token */
-function lifeText({ name, owner, checks, created, expires, ended }) {
+function lifeText({ name, owner, created, expires, ended }) {
     return [
         `Added ${timeText(created)}.`,
         expires && `${ended ? "Ended" : "Ends"} ${timeText(expires)}.`,
         owner !== name && `Its owner is ${owner}.`,
-        checks > 0 && `Has ${countText(checks, "check")}.`,
     ].filter(Boolean).join(" ");
+}
+
+/** @param {TokenInfo} token the comma ends the name of the owner */
+function checksLink({ owner, checks }) {
+    const href = `#/checks?search=${encodeURIComponent(`owner:${owner},`)}`;
+    return checks > 0 && [" Has ", el("a", { href }, countText(checks, "check")), "."];
 }
 
 /** @param {TokenInfo} token */
@@ -37,7 +42,7 @@ function tokenRow(token) {
         el("b", {}, token.name),
         token.ended && badge("ended", "bad"),
         el("p", { class: "small" }, scopeText(token)),
-        el("p", { class: "small dim" }, lifeText(token)),
+        el("p", { class: "small dim" }, lifeText(token), checksLink(token)),
     ], may("manage-trust") && button("Remove", () => removeToken(token), "quiet danger"));
 }
 

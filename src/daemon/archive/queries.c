@@ -340,6 +340,11 @@ static void on_done(void *userdata, int r) {
                 FOREACH (ReportRow, row, query->answer->report)
                         row->removed = !value_find(
                                         archive_local(query->archive)->value, RECORD_CHECK, row->id);
+        if (r >= 0 && query->lists_incidents)
+                FOREACH (IncidentRow, row, query->answer->incidents)
+                        row->removed = text_is_set(row->check_id) &&
+                                       !value_find(archive_local(query->archive)->value, RECORD_CHECK,
+                                                       row->check_id);
         if (r >= 0 && query->sums)
                 response_means_answer(
                                 query->archive, TAKE_PTR(query->answer), TAKE_PTR(query->sums), query->call);

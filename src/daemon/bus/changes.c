@@ -45,6 +45,7 @@ static Change *new_change(const ChangeArguments *a, ChangeKind kind) {
         change->kind = a->type == &page_type ? kind_for_page(kind) : kind;
         change->object_kind = g_strdup(a->type->name);
         change->target = g_strdup(a->target);
+        change->base_revision = a->revision;
         change->origin = g_strdup(status.node_id);
         change->cause = access_cause(a->connection);
         if (a->connection->token_caller)
@@ -108,25 +109,22 @@ static int read_fields(const ChangeArguments *a, const char *json, Change **ret,
         return 0;
 }
 
-/* A master of LEVEL_MIN takes the revision of a window only beside the fields, and not among them. */
-static void lift_revision(Change *change) {
-        _cleanup_(maintenance_freep) Maintenance *window = maintenance_new();
-        g_autoptr(JsonNode) fields = json_from_string(change->body, /* error= */ nullptr);
-
-        (void) codec_update(&maintenance_type, change->body, strlen(change->body), window,
-                        /* ret_named= */ nullptr, /* reterr_text= */ nullptr);
-        change->base_revision = window->revision;
-        json_object_remove_member(json_node_get_object(fields), "revision");
-        g_free(change->body);
-        change->body = json_to_string(fields, /* pretty= */ false);
-}
-
+/* The revision is no field to set, so it travels beside the fields. */
 int read_edit(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
-        const int r = read_fields(arguments, arguments->json, ret, reterr);
+        g_autoptr(JsonNode) root = strstr(arguments->json, "\"revision\"")
+                                                   ? json_from_string(arguments->json, /* error= */ nullptr)
+                                                   : nullptr;
+        JsonObject *fields = root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : nullptr;
+        JsonNode *revision = fields ? json_object_get_member(fields, "revision") : nullptr;
+        ChangeArguments lifted = *arguments;
+        g_autofree char *json = nullptr;
 
-        if (r >= 0 && arguments->type == &maintenance_type)
-                lift_revision(*ret);
-        return r;
+        if (!revision || json_node_get_value_type(revision) != G_TYPE_INT64)
+                return read_fields(arguments, arguments->json, ret, reterr);
+        lifted.revision = (uint64_t) json_node_get_int(revision);
+        json_object_remove_member(fields, "revision");
+        json = json_to_string(root, /* pretty= */ false);
+        return read_fields(&lifted, json, ret, reterr);
 }
 
 int read_enable(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {

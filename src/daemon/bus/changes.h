@@ -12,6 +12,7 @@ typedef struct ChangeArguments {
         const char *token;      /* of BeatWithToken() */
         const char *json;       /* the fields */
         const char *duration;   /* to add to a window */
+        uint64_t revision;      /* that the object to remove must have; 0: any */
 } ChangeArguments;
 
 /* The caller owns the change, which is NULL if the call asks for none. A negative errno, with reterr set if

@@ -113,6 +113,7 @@ static const Field check_name_fields[] = {
         FIELD(Check, id, FIELD_STRING),
         FIELD(Check, name, FIELD_STRING),
         FIELD(Check, tags, FIELD_STRV),
+        FIELD(Check, revision, FIELD_UINT),
 };
 const ObjectType check_name_type = OBJECT_TYPE(Check, "name", check_name_fields);
 

@@ -128,6 +128,7 @@ static int change_object(const Request *request, sd_bus_error *reterr) {
                 .token = request->token,
                 .json = request->dictionary ? request->dictionary->str : NULL,
                 .duration = request->duration,
+                .revision = request->revision,
         };
         BusCall *call;
         int r;
@@ -592,6 +593,7 @@ static const Verb verbs[] = {
         { "EditCheck", change_object, .read_change = read_edit, .type = &check_type },
         { "PutCheck", change_object, .read_change = read_put, .type = &check_type },
         { "RemoveCheck", change_object, .read_change = read_remove, .type = &check_type },
+        { "RemoveCheckIfUnchanged", change_object, .read_change = read_remove, .type = &check_type },
         { "EnableCheck", change_object, .read_change = read_enable, .type = &check_type },
         { "DisableCheck", change_object, .read_change = read_disable, .type = &check_type },
         { "EditChecks", change_object, .read_change = read_edit_checks, .type = &check_type },
@@ -613,6 +615,7 @@ static const Verb verbs[] = {
         { "AddAlert", change_object, .read_change = read_add, .type = &alert_type },
         { "EditAlert", change_object, .read_change = read_edit, .type = &alert_type },
         { "RemoveAlert", change_object, .read_change = read_remove, .type = &alert_type },
+        { "RemoveAlertIfUnchanged", change_object, .read_change = read_remove, .type = &alert_type },
         { "EnableAlert", change_object, .read_change = read_enable, .type = &alert_type },
         { "DisableAlert", change_object, .read_change = read_disable, .type = &alert_type },
         { "TestAlert", call_manager, .question = ASK_TEST_ALERT },
@@ -625,6 +628,7 @@ static const Verb verbs[] = {
         { "EndWindow", change_object, .read_change = read_end, .type = &maintenance_type },
         { "PutWindow", add_window, .read_change = read_put, .type = &maintenance_type },
         { "RemoveWindow", change_object, .read_change = read_remove, .type = &maintenance_type },
+        { "RemoveWindowIfUnchanged", change_object, .read_change = read_remove, .type = &maintenance_type },
         { "ListIncidentCards", call_manager, .question = ASK_LIST_CARDS },
         { "Acknowledge", change_object, .read_change = read_acknowledge, .type = &check_type },
         { "Unacknowledge", change_object, .read_change = read_unacknowledge, .type = &check_type },
@@ -646,6 +650,7 @@ static const Verb verbs[] = {
         { "AddPage", change_object, .read_change = read_add, .type = &page_type },
         { "EditPage", change_object, .read_change = read_edit, .type = &page_type },
         { "RemovePage", change_object, .read_change = read_remove, .type = &page_type },
+        { "RemovePageIfUnchanged", change_object, .read_change = read_remove, .type = &page_type },
         { "ListPublicChecks", call_manager, .question = ASK_PUBLIC_CHECKS },
         { "ListNotes", call_manager, .question = ASK_LIST_NOTES },
         { "FindThreads", call_manager, .question = ASK_FIND_THREADS },
@@ -665,6 +670,7 @@ static const Verb verbs[] = {
         { "EditNode", change_object, .read_change = read_edit, .type = &peer_type },
         { "RemoveNode", call_manager, .question = ASK_REMOVE_NODE, .read_change = read_remove,
                         .type = &peer_type },
+        { "RemoveNodeIfUnchanged", change_object, .read_change = read_remove, .type = &peer_type },
         { "InviteNode", call_manager, .question = ASK_INVITE_NODE },
         { "ReplaceNode", call_manager, .question = ASK_INVITE_NODE },
         { "ListInvitations", list_invitations },

@@ -298,6 +298,7 @@ void *show_peer(Bus *bus, const void *object) {
         info->peer.advertise = g_strdup(peer->advertise);
         info->peer.fingerprint = g_strdup(peer->fingerprint);
         info->peer.joining = peer->joining;
+        info->peer.revision = peer->revision;
         info->self = view.self;
         info->live = view.live;
         info->last_seen = view.last_seen;
@@ -342,6 +343,7 @@ NodeInfo *show_node(Bus *bus) {
                 .join_bytes = status.join_bytes,
                 .beat_url = meta ? meta->beat_url : NULL,
                 .cockpit_url = meta ? meta->cockpit_url : NULL,
+                .settings_revision = meta ? cluster_meta_revision(meta) : 0,
                 .hint = (char *) status.hint,
                 .plain_hint = (char *) status.plain_hint,
                 .problems = status.problems,

@@ -38,6 +38,7 @@ static void *find_member(Request *request, const Argument *argument) {
                 { "node_id", (void *) &request->id },
                 { "object", (void *) &request->object },
                 { "offset", &request->offset },
+                { "revision", &request->revision },
                 { "state", (void *) &request->state },
                 { "text", (void *) &request->text },
                 { "token", (void *) &request->token },

@@ -30,6 +30,7 @@ typedef struct Request {
         uint64_t deadline;
         uint64_t limit;
         uint64_t offset;
+        uint64_t revision;
         uint64_t version;
         GString *dictionary; /* the argument of type a{sv}, as JSON */
 } Request;

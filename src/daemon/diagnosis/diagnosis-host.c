@@ -331,13 +331,13 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
         if (core_heartbeat_is_stopped(local->core, local_time(local)))
                 finding_add(findings, "heartbeat", GRADE_FAIL,
                                 "repair the failing alert; the calls then resume",
-                                "the calls of heartbeat_url have stopped, because notifications do not "
+                                "the calls of the heartbeat URL have stopped, because notifications do not "
                                 "arrive");
         else if (core_heartbeat_problem(local->core))
                 finding_add(findings, "heartbeat", GRADE_FAIL,
                                 finding_change(local, "check the service, or correct the URL with \"quctl "
                                                       "cluster edit --heartbeat-url-file -\""),
-                                "no node can call heartbeat_url: %s", core_heartbeat_problem(local->core));
+                                "no node can call the heartbeat URL: %s", core_heartbeat_problem(local->core));
         if (core_is_removed(local->core))
                 finding_add(findings, "cluster", GRADE_FAIL,
                                 "run \"quctl node reset\"; to rejoin, run \"quctl node invite\" on another "

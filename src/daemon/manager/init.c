@@ -32,7 +32,7 @@ int manager_initialize(Manager *m, const InitOptions *options, bool *ret_made_se
         int r;
 
         if (options->name && !node_name_is_valid(options->name))
-                return FAIL(-EINVAL, reterr_text, "Invalid --name \"%s\": " NODE_NAME_RULE ".",
+                return FAIL(-EINVAL, reterr_text, "Invalid name \"%s\": " NODE_NAME_RULE ".",
                                 options->name);
         r = identity_files_check_directory(m->local.files, reterr_text);
         if (r < 0)

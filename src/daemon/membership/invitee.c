@@ -296,14 +296,13 @@ static char *why_not(const LocalNode *local, const InitOptions *options, const J
                 return g_strdup_printf("This node is already in the cluster of the token, as node %s. %s To "
                                        "add another host, run the command there.",
                                 local_node_name(local), advice);
+        if (!local_is_free(local) && local_has_quorum(local))
+                return g_strdup("This node already has checks, alerts, pages, windows or other nodes. "
+"To keep them, run \"quctl node invite\" here, and let the other host "
+                                "join this one. To discard them, run \"quctl node reset\" first.");
         if (!local_is_free(local))
-                return g_strdup_printf("This node already has checks, alerts, pages, windows or other "
-                                       "nodes. %sTo discard "
-                                       "them, run \"quctl node reset\" first.",
-                                !local_has_quorum(local)
-                                                ? ""
-                                                : "To keep them, run \"quctl node invite\" here, and let "
-                                                  "the other host join this one. ");
+                return g_strdup("This node already has checks, alerts, pages, windows or other nodes. "
+"To discard them, run \"quctl node reset\" first.");
         if (invitee_listens_elsewhere(local, options))
                 return g_strdup(LISTENS_ELSEWHERE_TEXT);
         return NULL;

@@ -7,7 +7,7 @@
 #include "model/peer.h"
 
 #define TOKEN_STAYS "The token was not used."
-#define RUN_TOKEN "Run \"quctl node token\" on the new host."
+#define RUN_TOKEN_HINT "Run \"quctl node token\" on the new host."
 
 void token_refusal_done(TokenRefusal *refusal) {
         g_free(refusal->parts.fact);
@@ -40,11 +40,12 @@ bool token_options_read(
         else if (node_token_decode(pasted, ret) >= 0)
                 return true;
         else if (strstr(pasted, JOIN_TOKEN_PREFIX))
-                refuse(reterr, "token", RUN_TOKEN " Or run \"quctl join\" there, with this token.",
+                refuse(reterr, "token", RUN_TOKEN_HINT " Or run \"quctl join\" there, with this token.",
                                 "This is the token of an invitation, which only the new host can use. To "
                                 "add that host from here, make a token there.");
         else
-                refuse(reterr, "token", RUN_TOKEN, "The token is incomplete or mistyped. Copy all of it.");
+                refuse(reterr, "token", RUN_TOKEN_HINT,
+                                "The token is incomplete or mistyped. Copy all of it.");
         return false;
 }
 
@@ -61,7 +62,7 @@ bool token_refusal_of_session(int error, const char *address, TokenRefusal *ret)
         case ECANCELED:
                 return false;
         case EACCES:
-                refuse(ret, "token", RUN_TOKEN,
+                refuse(ret, "token", RUN_TOKEN_HINT,
                                 "The token has ended: it has expired, a node has already tried it, or the "
                                 "new "
                                 "node has restarted or made a newer one. Make a new token.");

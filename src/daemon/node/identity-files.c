@@ -242,7 +242,7 @@ static int check_init(const char *advertise, const char *secret, const char *key
 
         if (advertise && *advertise && address_split(with_port ?: advertise, NULL, NULL) < 0)
                 return FAIL(-EINVAL, reterr_text,
-                                "Invalid --advertise \"%s\". Use host:port, such as alpha.example.com:9901.",
+                                "Invalid address \"%s\". Use host:port, such as alpha.example.com:9901.",
                                 advertise);
         if (secret && strstr(secret, JOIN_TOKEN_PREFIX))
                 return FAIL(-EINVAL, reterr_text,
@@ -261,7 +261,7 @@ static int check_init(const char *advertise, const char *secret, const char *key
                                 "cluster_secret from " FILE_NODE
                                 " of another node, or omit the secret to generate one.");
         if (key_type && *key_type && key_type_from_string(key_type) < 0)
-                return FAIL(-EINVAL, reterr_text, "Invalid --key-type \"%s\". Use ed25519 or rsa3072.",
+                return FAIL(-EINVAL, reterr_text, "Invalid key type \"%s\". Use ed25519 or rsa3072.",
                                 key_type);
         return 0;
 }

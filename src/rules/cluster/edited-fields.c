@@ -246,7 +246,9 @@ static GPtrArray *compare(const DocumentList *list, const Side *old, const Side 
                         continue; /* the daemon derives them from the labels */
                 row = edited_field_new();
                 row->field = g_strdup(difference_field(difference));
-                row->label = form_label(has_form ? new->type : NULL, row->field);
+                row->label = form_label(
+                                has_form ? new->type : NULL, /* users enter comparisons among the values */
+                                g_str_equal(row->field, "json_comparisons") ? "json" : row->field);
                 row->from = side_text(difference, old, new, difference->from);
                 row->to = side_text(difference, new, old, difference->to);
                 if (holds_recipients_or_conditions(difference))

@@ -9,6 +9,7 @@
 #include "cluster/plan.h"
 #include "config/secrets.h"
 #include "config/validate.h"
+#include "model/level.h"
 #include "wire/codec.h"
 
 static void copy_internal(const ObjectType *type, void *to, const void *from) {
@@ -205,8 +206,11 @@ static bool plan_lists(Plan *plan) {
 /* complete() puts the meta record whenever anything else changed; here it may be all that changed. */
 static void plan_top(Plan *plan, const Document *document) {
         plan_set_beat_key(plan, document->beat_key);
-        if (cluster_meta_set_settings(plan->meta, document))
-                delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
+        if (!cluster_meta_set_settings(plan->meta, document))
+                return;
+        if (value_level(plan->value) >= LEVEL_2_1)
+                plan->meta->settings_revision = plan->meta->version;
+        delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
 }
 
 static bool read_document(Plan *plan) {
@@ -253,6 +257,9 @@ bool plan_settings(Plan *plan) {
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
 
+        if (plan->change->base_revision > 0 && plan->change->base_revision != cluster_meta_revision(plan->current))
+                return plan_refuse(plan, CHANGE_CONFLICT,
+                                "The settings were changed in the meantime. Review them and try again.");
         if (codec_update(&document_type, body, strlen(body), edited, /* ret_named= */ NULL, &error) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         for (size_t i = 0; i < document_type.n_fields; i++) {

@@ -84,7 +84,8 @@ static void make_name_unique(const Plan *plan, Peer *peer) {
         g_autofree char *wanted = g_strdup(peer->name);
 
         for (unsigned n = 2;; n++) {
-                const Peer *other = plan_find(plan, &document_lists[DOCUMENT_PEERS], peer->name);
+                const Peer *other = value_namesake(plan->value, peer->name, peer->node_id)
+                                            ?: plan_find(plan, &document_lists[DOCUMENT_PEERS], peer->name);
 
                 if (!other || strcmp(other->node_id, peer->node_id) == 0)
                         return;

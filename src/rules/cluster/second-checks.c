@@ -39,8 +39,8 @@ static void compare_targets(const Comparison *c, const Check *old_first, const C
                 return;
 
         left_behind = g_strcmp0(old_first->target, first->target) == 0 ? first : second;
-        fact = g_strdup_printf(
-                        "%s and its second check %s now have different targets", first->name, second->name);
+        fact = g_strdup_printf("check %s and its second check %s now have different targets", first->name,
+                        second->name);
         advice = g_strdup_printf("also edit the target of %s", left_behind->name);
         g_ptr_array_add(c->warnings, diagnostic_new_advised(/* field= */ NULL, fact, advice,
                                                      remedy_of_edit(REMEDY_EDIT_CHECK, left_behind->name,

@@ -69,7 +69,8 @@ static void say_lost_names(Comparison *c, const GPtrArray *names) {
                 return;
         short_list_append(predicate, names, NAMED_MAX);
         text = g_strconcat("a beat URL or \"quctl beat\"", predicate->str, NULL);
-        fact = g_strconcat("a beat URL", predicate->str, NULL);
+        fact = g_strconcat("the URLs that quptime shows have the ID, and keep working; but a beat URL",
+                        predicate->str, NULL);
         g_ptr_array_add(c->warnings, diagnostic_new_worded(/* field= */ NULL, text, fact));
 }
 

@@ -79,6 +79,8 @@ const char *value_node_name(const Value *value, const char *node_id);
 char *value_name_nodes(const Value *value, const char *text);
 /* The ID of the node with this name. Returns any other text as it is. */
 const char *value_node_id(const Value *value, const char *id_or_name);
+/* The node, other than `except`, whose name differs from this one at most in its case, or NULL. */
+const Peer *value_namesake(const Value *value, const char *name, const char *except);
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint);
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 bool value_is_down(const Value *value, const char *check_id);

@@ -70,6 +70,7 @@ static const Field peer_info_fields[] = {
         FIELD(PeerInfo, last_seen, FIELD_TIME, .flags = FIELD_LIVE),
         FIELD(PeerInfo, problem, FIELD_STRING),
         FIELD(PeerInfo, remedy, FIELD_STRING),
+        FIELD_AS("revision", PeerInfo, peer.revision, FIELD_UINT),
 };
 const ObjectType peer_info_type = OBJECT_TYPE(PeerInfo, "peer", peer_info_fields);
 
@@ -119,6 +120,7 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, notes_version, FIELD_UINT),
         FIELD(NodeInfo, beat_url, FIELD_STRING),
         FIELD(NodeInfo, cockpit_url, FIELD_STRING),
+        FIELD(NodeInfo, settings_revision, FIELD_UINT),
         FIELD(NodeInfo, join_bytes, FIELD_UINT),
         FIELD(NodeInfo, hint, FIELD_STRING),
         FIELD(NodeInfo, plain_hint, FIELD_STRING),

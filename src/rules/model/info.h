@@ -165,6 +165,7 @@ typedef struct NodeInfo {
         uint64_t notes_version; /* changes whenever a note may have changed */
         char *beat_url;         /* the setting of the cluster */
         char *cockpit_url;      /* likewise */
+        uint64_t settings_revision;
         bool takes_beats;       /* over HTTP */
         uint64_t join_bytes;    /* that a joining node has received */
         char *hint;

@@ -77,9 +77,18 @@ bool check_is_of_lost_node(const CheckInfo *check, const GPtrArray *peers) {
         return false;
 }
 
+const Problem *problem_of_removal(const NodeInfo *node) {
+        FOREACH (const Problem, problem, node->problems)
+                if (problem->kind == PROBLEM_NODE_REMOVED && !node->quorum)
+                        return problem;
+        return NULL;
+}
+
 void problems_of_nodes(const ClusterReading *reading, const GPtrArray *node_checks,
                 const Blindness *blindness, GPtrArray *problems) {
         add_blindness(reading, blindness, problems);
+        if (problem_of_removal(reading->node))
+                return; /* the other nodes refuse this one, which says nothing about their health */
         FOREACH (const PeerInfo, peer, reading->peers)
                 if (peer_is_lost(peer))
                         add_lost(peer, find_check(node_checks, peer), problems);

@@ -18,5 +18,7 @@ bool peer_is_lost(const PeerInfo *peer); /* offline, or not counted */
 bool check_is_of_lost_node(const CheckInfo *check, const GPtrArray *peers);
 
 /* Appends them. node_checks: of CheckInfo, the built-in checks of the nodes, as far as they were read. */
+/* If this node has no quorum because it was removed, or is said to be. Otherwise NULL. */
+const Problem *problem_of_removal(const NodeInfo *node);
 void problems_of_nodes(const ClusterReading *reading, const GPtrArray *node_checks,
                 const Blindness *blindness, GPtrArray *problems);

@@ -166,6 +166,17 @@ static void tally_nodes(OverviewBuilder *builder, const ClusterReading *reading)
                         outage_tally_add(&builder->titled, outage_kind(check));
 }
 
+/* NULL: the states are known. */
+static const char *describe_blindness(const OverviewBuilder *builder, const NodeInfo *node) {
+        const Problem *removal = problem_of_removal(node);
+
+        if (removal)
+                return removal->remedy && removal->remedy->action == REMEDY_RESET_NODE
+                                       ? "this node was removed"
+                                       : removal->fact;
+        return node->quorum ? builder->blindness.words : "no quorum";
+}
+
 Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading *reading) {
         Overview *overview = overview_new();
 
@@ -188,8 +199,8 @@ Overview *overview_builder_finish(OverviewBuilder *builder, const ClusterReading
         if (reading->node->initialized && !reading->node->quorum)
                 postpone_changes(overview->problems);
         tally_nodes(builder, reading);
-        headline_write(overview, reading->node->quorum ? builder->blindness.words : "no quorum",
-                        builder->outages, builder->titled);
+        headline_write(overview, describe_blindness(builder, reading->node), builder->outages,
+                        builder->titled);
         return overview;
 }
 

@@ -143,6 +143,8 @@ static char *searched_text(const CheckInfo *check, const GPtrArray *problems) {
                         check->check.target ?: "", check->detail ?: "");
         if (check->beat_source)
                 g_string_append_printf(text, " %s", check->beat_source);
+        if (text_is_set(check->check.owner)) /* the comma ends the name, so "owner:ci," does not find ci2 */
+                g_string_append_printf(text, " owner:%s,", check->check.owner);
         if (check->late_since > 0)
                 g_string_append(text, " late");
         for (char **tag = check->check.tags; tag && *tag; tag++)

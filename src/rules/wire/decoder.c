@@ -250,7 +250,7 @@ static int decode_duration(Decoder *decoder, const Place *place, usec_t *ret) {
         if (r < 0)
                 return decoder_fail(decoder, place,
                                 "the value is not a duration; write a number with its unit, such as 30s, "
-                                "1m30s or 250ms");
+                                "1h30m or 90d");
         if (is_for_users(decoder) && *ret == 0 && strpbrk(text, "123456789"))
                 *ret = 1; /* shorter than a microsecond, but not the default that 0 means */
         return 0;

@@ -163,10 +163,10 @@ static void test_lists(void) {
         g_assert_cmpstr(peers, ==,
                         "node_id " FAKE_NODE " name " FAKE_NODE
                         " advertise 127.0.0.1:9901 fingerprint sha256:00 joining 0 self 1 live 1 "
-                        "last_seen 1970-01-01T00:00:00.000042Z problem  remedy  "
+                        "last_seen 1970-01-01T00:00:00.000042Z problem  remedy  revision 0 "
                         "node_id " FAKE_OTHER " name " FAKE_OTHER
                         " advertise 127.0.0.2:9901 fingerprint sha256:00 joining 0 self 0 live 1 "
-                        "last_seen 1970-01-01T00:00:00.000042Z problem  remedy  ");
+                        "last_seen 1970-01-01T00:00:00.000042Z problem  remedy  revision 0 ");
         trust = call_text(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "ListTrust");
         g_assert_cmpstr(trust, ==,
                         "node_id " FAKE_OTHER " address 127.0.0.2:9901 fingerprint sha256:00 "

@@ -73,7 +73,8 @@ static void test_root_of_a_host(void) {
         assert_page_edit(&p, "a", "{'only_by_name':false}", TAKEN_HOST);
 }
 
-#define TWO_TARGETS "name-0 and its second check slow now have different targets; also edit the target of "
+#define TWO_TARGETS                                                                                         \
+        "check name-0 and its second check slow now have different targets; also edit the target of "
 
 static void test_second_check(void) {
         PLANNER(p, 3);

@@ -178,7 +178,7 @@ static void test_reject(void) {
         assert_verdict(5, "interval: 1m0s", "interval: 60", HAND_EDIT_REJECT,
                         "cluster.yaml:15:15: checks[0].interval: the value is not a duration; write a "
                         "number "
-                        "with its unit, such as 30s, 1m30s or 250ms");
+                        "with its unit, such as 30s, 1h30m or 90d");
         assert_verdict(5, "interval: 1m0s", "interval: 10ms", HAND_EDIT_REJECT,
                         "cluster.yaml:15:15: checks[0].interval: 10ms is too short; use at least 1s");
         assert_verdict(5, "interval: 1m0s", "intervall: 10s", HAND_EDIT_REJECT,

@@ -217,7 +217,7 @@ static void test_refused_fields(void) {
                         "f:3:15: checks[0].interval: the value is not a duration; write a number with its "
                         "unit, "
                         "such "
-                        "as 30s, 1m30s or 250ms");
+                        "as 30s, 1h30m or 90d");
         assert_refused("election_timeout: -3s\n", "f:1:19: election_timeout: the value is negative; omit "
                                                   "the field to use the default");
         assert_refused("election_timeout: 9999999h\n",

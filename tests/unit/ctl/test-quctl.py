@@ -400,7 +400,7 @@ class Lists(Case):
             rows[0],
             {
                 "node_id": SELF, "name": "alpha", "advertise": "alpha.example.com:9901",
-                "live": True,
+                "live": True, "revision": 0,
                 "last_seen": "2026-05-12T15:01:32Z",
                 "fingerprint": FINGERPRINT,
                 "self": True,

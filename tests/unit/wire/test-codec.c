@@ -141,7 +141,7 @@ static void test_messages(void) {
         refused("{\"duration\":5}", "thing.duration: found a number, expected a duration such as 30s");
         refused("{\"duration\":\"5\"}",
                         "thing.duration: the value is not a duration; write a number with its "
-                        "unit, such as 30s, 1m30s or 250ms");
+                        "unit, such as 30s, 1h30m or 90d");
         refused("{\"duration\":\"-5s\"}",
                         "thing.duration: the value is negative; omit the field to use the default");
         refused("{\"time\":\"yesterday\"}",
@@ -152,7 +152,7 @@ static void test_messages(void) {
         refused("{\"check\":{\"type\":\"tcp\",\"interval\":\"x\"}}",
                         "thing.check.interval: the value is not a duration; write a number with its unit, "
                         "such "
-                        "as 30s, 1m30s or 250ms");
+                        "as 30s, 1h30m or 90d");
         refused("{\"checks\":[{\"type\":\"tcp\"},{}]}", and_kinds("thing.checks[1].type: missing; use "));
         refused("{\"checks\":[{\"type\":\"tcp\"},{\"type\":\"tcp\"},{\"type\":\"tcp\"}]}",
                         "thing.checks: more than 2 entries");

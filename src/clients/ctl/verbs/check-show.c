@@ -103,7 +103,7 @@ static void add_state(GPtrArray *lines, const CheckInfo *check, usec_t now, bool
         g_autofree char *detail = for_people ? check_reason(check, now)
                                              : check_detail_text(check, now, /* for_people= */ false);
         g_autofree char *holds = check_holds_phrase(check, now);
-        g_autofree char *votes = check_votes_text(check), *alerts = check_alerts_text(check->alerts),
+        g_autofree char *votes = check_votes_text(check, now), *alerts = check_alerts_text(check->alerts),
                         *since = text_time(check->since), *age = text_age(usec_sub(now, check->since));
 
         line_add(lines_add_labelled(lines, "check"), COLOR_NONE, check->check.name);

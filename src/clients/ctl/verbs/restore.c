@@ -148,7 +148,8 @@ static void choose_missing(Restore *restore, Document *chosen) {
 
                 if (field->help && !object_field_is_empty(field, restore->saved) &&
                                 object_field_is_empty(field, restore->current))
-                        warn("The setting %s is left out. See \"quctl cluster edit --help\".", field->name);
+                        warn("The setting %s is left out.%s", field->name,
+                                        shell_only(" See \"quctl cluster edit --help\"."));
         }
         warn_of_some(left_out);
 }
@@ -358,6 +359,22 @@ static void warn_of_alerts(const Restore *restore) {
                                            "and notifies no one."));
 }
 
+/* The address may lead to a proxy, so only the user knows whether it still holds. */
+static void warn_of_links(const Restore *restore) {
+        const Document *saved = restore->saved;
+        const bool links_to_cockpit = text_is_set(saved->cockpit_url);
+        const char *url = links_to_cockpit ? saved->cockpit_url : saved->private_url;
+
+        if (text_is_set(url) && !restore->is_own && !restore->only_missing)
+                warn("Messages keep their links to %s. If that was the old host, change the address after "
+                     "the "
+                     "restore%s.",
+                                url,
+                                shell_only(links_to_cockpit ? ", with \"quctl cluster edit --cockpit-url\""
+                                                            : ", with \"quctl cluster edit "
+                                                              "--private-url\""));
+}
+
 /* The list with the entry whose name is refused: "alerts[2].name". NULL: the error is about something
  * else. */
 static const DocumentList *list_of_refused_name(const char *field) {
@@ -468,6 +485,7 @@ static ExitStatus propose(const Restore *restore, const Arguments *arguments, co
         warnings_show(warnings, draft.label);
         if (differences->len > 0 && !is_dry_run)
                 warn_of_alerts(restore);
+        warn_of_links(restore);
         token_names_warn_missing(context, restore->backup.head->tokens);
         show_plan(context, &restore->backup, differences, is_dry_run, asks);
         if (is_dry_run) {
