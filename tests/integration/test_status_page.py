@@ -269,5 +269,27 @@ def test_static_files_do_not_stay_green_without_the_daemon():
             assert not [path for path in folder.rglob("*") if path.is_file()]
 
 
+def test_services_that_fail_within_a_second_have_one_id():
+    target, names, ids = TcpTarget(port=harness.free_port()).start(), [f"c{i}" for i in range(12)], set()
+
+    def all_are_published():
+        incidents = json.loads(written(node, cluster.base / "www")["api/v2/incidents.json"])["incidents"]
+        ids.update(incident["id"] for incident in incidents)
+        return sum(len(incident["components"]) for incident in incidents) == len(names)
+
+    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+        node = cluster.up().nodes[0]
+        for name in names:
+            node.quctl("check", "add", "tcp", name, f"127.0.0.1:{target.port}", "--interval=1s", "--tags=shop")
+        node.quctl("page", "add", "public", "--tags=shop")
+        for name in names:
+            cluster.all_see(name, "up")
+        time.sleep(2 - time.time() % 1)  # the probes are spread by now, and their verdicts fall into one second
+        target.stop()
+        wait_for("the outages", all_are_published, every=0.02)
+        time.sleep(2)  # from now on, the history has them too
+        assert all_are_published() and len(ids) == 1, ids
+
+
 if __name__ == "__main__":
     harness.main(globals())

@@ -364,6 +364,9 @@ static void set_outages(
         Outage *outage = NULL;
 
         g_ptr_array_set_size(source->outages, 0);
+        FOREACH (const PastIncident, incident, past->incidents) /* it has no segment in its first second */
+                if (is_open(source, incident) && list_length(incident->outages) > 0)
+                        source->open_in = ((const PastOutage *) incident->outages->pdata[0])->found_in;
         for (unsigned i = 0; i < segments->len; i++) {
                 const Segment *segment = &g_array_index(segments, Segment, i);
                 const bool is_outage = segment->kind == TIME_DOWN || is_false_alarm(segment, down);

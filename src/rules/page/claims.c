@@ -26,7 +26,7 @@ static int64_t seconds_of(usec_t instant) {
 
 Interval outage_span(const Outage *outage) {
         return (Interval){ MIN(outage->start, outage->time.start - outage->lead),
-                MAX(outage->time.end, outage->seen_up) };
+                MAX(spells_known_time(outage).end, outage->seen_up) };
 }
 
 /* ---- the rules ---- */
@@ -85,9 +85,10 @@ static Interval time_before(const NoteInfo *info, const Outage *outage) {
                 return outage->time;
         if (!spell)
                 return NO_SPAN;
-        return (Interval){ outage->time.start, spells_show_down(outage, moment_of_note(info))
-                                                               ? TIME_OPEN
-                                                               : MAX(spell->time.end, outage->time.start) };
+        return (Interval){ outage->time.start,
+                spells_show_down(outage, moment_of_note(info))
+                                ? TIME_OPEN
+                                : MAX(spell_known_end(spell), outage->time.start) };
 }
 
 bool note_claims(const NoteInfo *info, const Outage *outage, Claim claim) {
@@ -191,7 +192,7 @@ Interval topic_reach(const Topic *topic, Claim claim) {
 bool topic_claims(const Topic *topic, const Outage *outage, Claim claim) {
         if (claim != CLAIM_NAMED)
                 return topic_names(topic, outage->source) &&
-                       span_touches(topic_reach(topic, claim), outage->time);
+                       span_touches(topic_reach(topic, claim), spells_known_time(outage));
         for (unsigned i = topic->notes->len; spans_previous(topic->named, outage_span(outage), &i);)
                 if (names_incident(topic->notes->pdata[i], outage))
                         return true;
@@ -214,5 +215,6 @@ bool topic_is_late(const Topic *topic, const Outage *outage) {
         if (n_earlier == 0 || !names_within(topic, n_earlier, outage->source))
                 return true;
         resolved = resolved_by(topic->notes->pdata[n_earlier - 1]);
-        return !span_touches(time_within(topic, n_earlier, resolved, CLAIM_OVERLAPS), outage->time);
+        return !span_touches(
+                        time_within(topic, n_earlier, resolved, CLAIM_OVERLAPS), spells_known_time(outage));
 }

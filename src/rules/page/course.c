@@ -17,6 +17,7 @@ typedef struct Event {
         const Outage *outage;
         const DownSpell *spell;
         bool is_old;
+        bool is_known; /* an earlier event has told of this recovery */
 } Event;
 
 struct Course {
@@ -69,7 +70,7 @@ void course_add_outage(Course *course, const Outage *outage, int64_t detailed_fr
                                 spell->time.start);
                 if (spell->time.end != TIME_OPEN)
                         add_event(course, event, spell->has_recovered ? STEP_UP : STEP_UNOBSERVED,
-                                        spell->ended, spell->time.end);
+                                        spell->ended, spell_known_end(spell));
         }
         if (outage->unobserved && outage->seen_up > 0)
                 add_event(course, event, STEP_UP, (Moment){ outage->seen_up, UINT64_MAX }, outage->seen_up);
@@ -108,14 +109,22 @@ static void follow_note(Standing *standing, const Event *event) {
                 standing->calm = event->calm;
 }
 
-static void follow(Standing *standing, const Event *event) {
+/* A relapse is dated by its first failed probe. It still stands above a note that has come before its
+ * verdict, because that may say "resolved". */
+static void follow(Standing *standing, Event *event) {
+        bool was_down, was_left_down;
         void *source;
 
         if (event->update)
                 return follow_note(standing, event);
         source = (void *) event->outage->source;
-        (void) g_hash_table_remove(standing->down, source);
-        (void) g_hash_table_remove(standing->left_down, source);
+        was_down = g_hash_table_remove(standing->down, source);
+        was_left_down = g_hash_table_remove(standing->left_down, source);
+        event->is_known = event->kind == STEP_UP && !was_down && !was_left_down;
+        if (event->kind == STEP_DOWN_AGAIN)
+                event->at = MAX(event->at, standing->noted_at);
+        if (event->kind == STEP_DOWN_AGAIN && was_left_down) /* nobody has seen it up */
+                event->kind = STEP_DOWN;
         if (event->kind != STEP_UP)
                 (void) g_hash_table_add(
                                 event->kind == STEP_UNOBSERVED ? standing->left_down : standing->down,
@@ -154,10 +163,7 @@ static const char *status_after(const Standing *standing, const Event *event) {
         return standing->noted;
 }
 
-/* A relapse is dated by its first failed probe. It still stands above a note that has come before its
- * verdict, because that may say "resolved". */
 static PageStep *step_of_service(Standing *standing, const Event *event) {
-        const int64_t at = event->kind == STEP_DOWN_AGAIN ? MAX(event->at, standing->noted_at) : event->at;
         g_autofree char *id = public_id("%s %s %" G_GINT64_FORMAT, event->outage->id,
                         page_step_kind_to_string(event->kind), event->spell->time.start);
         const char *status = status_after(standing, event);
@@ -167,12 +173,14 @@ static PageStep *step_of_service(Standing *standing, const Event *event) {
                         .id = id,
                         .kind = event->kind,
                         .service = event->outage->source->service->id,
-                        .at = (usec_t) MAX(at, 1) * USEC_PER_SEC,
+                        .at = (usec_t) MAX(event->at, 1) * USEC_PER_SEC,
                         .status = (char *) status,
         });
 }
 
 static bool is_listed(const Course *course, const Event *event) {
+        if (event->is_known)
+                return false;
         return !event->is_old ||
                g_hash_table_lookup(course->last_spells, event->outage->source) == event->spell;
 }
@@ -192,7 +200,7 @@ GPtrArray *course_steps(Course *course) {
                               left_down = g_hash_table_new(nullptr, nullptr);
         Standing standing = { .down = down, .left_down = left_down };
         GPtrArray *steps = object_list_new(&page_step_type);
-        const Event *events = (const Event *) course->events->data;
+        Event *events = (Event *) course->events->data;
         const unsigned n = course->events->len;
 
         g_array_sort(course->events, compare_events); /* stable */

@@ -171,7 +171,11 @@ static void find_recoveries(const Source *source) {
 
         for (unsigned i = source->outages->len; i-- > 0;) {
                 Outage *outage = source->outages->pdata[i];
+                const bool is_last = i + 1 == source->outages->len;
 
+                /* A recovery within a window shows at its end, as the history will have it in a second. */
+                if (is_last && outage->keeps_steps && up > 0)
+                        up = MAX(up, source->covered_until);
                 if (outage->unobserved && outage->seen_up == 0 && up >= outage->time.end)
                         outage->seen_up = up;
                 up = first_end(outage) ?: seconds_of(known_up(outage));
@@ -191,11 +195,25 @@ static int compare_outages(const void *a, const void *b) {
         return (x > y) - (x < y);
 }
 
+/* An incident keeps the ID of the outage that visitors saw first. The order of the services must not
+ * decide. */
+static bool gives_id_instead_of(const Outage *outage, const Outage *founder) {
+        int order = 0;
+
+        if (!outage->keeps_ids || outage->time.start != founder->time.start)
+                return false;
+        if (outage->keeps_steps && founder->keeps_steps)
+                order = moment_compare(g_array_index(outage->spells, DownSpell, 0).began,
+                                g_array_index(founder->spells, DownSpell, 0).began);
+        return order < 0 || (order == 0 && g_strcmp0(outage->id, founder->id) < 0);
+}
+
 /* Every outage gets a story. If there are too many, the oldest ones remain without notes. */
 static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
         g_autoptr(GPtrArray) outages = g_ptr_array_new();
         _cleanup_(claimants_done) Claimants claimants = claimants_of(stories);
         const unsigned n_compared = COMPARISONS_MAX / MAX(list_length(builder->notes), 1U);
+        const Outage *founder = NULL; /* of `together` */
         Story *together = NULL;
         Grouping grouping = {};
 
@@ -212,16 +230,16 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
                         g_ptr_array_add(story->outages, outage);
                         continue;
                 }
-                if (grouping_add(&grouping, (Interval){ outage->time.start,
-                                                            first_end(outage) ?: outage->time.end })) {
+                if (grouping_add(&grouping,
+                                    (Interval){ outage->time.start,
+                                                    first_end(outage) ?: spells_known_time(outage).end })) {
                         together = add_story(stories);
-                        together->id = outage->id;
+                        founder = outage;
                 }
                 assert(together);
-                /* The order of the services must not decide. */
-                if (outage->keeps_ids && outage->time.start == grouping.time.start &&
-                                g_strcmp0(outage->id, together->id) < 0)
-                        together->id = outage->id;
+                if (gives_id_instead_of(outage, founder))
+                        founder = outage;
+                together->id = founder->id;
                 g_ptr_array_add(together->outages, outage);
                 together->is_compared |= is_compared;
         }

@@ -37,6 +37,7 @@ typedef struct Source {
         char *check_id;
         PageService *service;   /* borrowed from the data */
         HistoryIncident *open;  /* NULL: its last state is not down */
+        uint64_t open_in;       /* the entry in which that outage has begun; 0: the history lacks it */
         int64_t covered_since;  /* by its own window or that of a dependency; TIME_OPEN: there is none */
         int64_t covered_until;  /* the end of the last maintenance in its history, or 0 */
         ServiceState uncovered; /* its state without that window */

@@ -88,7 +88,7 @@ void spells_finish(Outage *outage) {
                 add_spell(outage,
                                 &(PastOutage){ .time.end = TIME_OPEN,
                                                 .found = start,
-                                                .found_in = UINT64_MAX },
+                                                .found_in = outage->source->open_in ?: UINT64_MAX },
                                 start);
         while (outage->spells->len > 1 && begins_after(last_spell(outage), end))
                 (void) g_array_set_size(outage->spells, outage->spells->len - 1);
@@ -103,6 +103,16 @@ void spells_finish(Outage *outage) {
 }
 
 /* ---- what was known ---- */
+
+int64_t spell_known_end(const DownSpell *spell) {
+        return spell->has_recovered ? spell->time.end : MAX(spell->time.end, spell->ended.second);
+}
+
+Interval spells_known_time(const Outage *outage) {
+        if (!outage->keeps_steps || !outage->unobserved || outage->spells->len == 0)
+                return outage->time;
+        return (Interval){ outage->time.start, MAX(outage->time.end, spell_known_end(last_spell(outage))) };
+}
 
 const DownSpell *spell_known_at(const Outage *outage, Moment moment) {
         for (unsigned i = outage->spells->len; i-- > 0;)

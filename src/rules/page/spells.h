@@ -36,6 +36,11 @@ void spells_read(Outage *outage, const PastIncident *incident, const GArray *seg
 /* Call this once the outage is complete. Its spells then begin and end with it. */
 void spells_finish(Outage *outage);
 
+/* If a check is disabled while it is down, its outage ends at its last probe. But visitors have seen it down
+ * until it was disabled, and what was published meanwhile stays with it. These two reach that far. */
+int64_t spell_known_end(const DownSpell *spell);
+Interval spells_known_time(const Outage *outage);
+
 /* The last spell of the outage that was known at that moment, or NULL. */
 const DownSpell *spell_known_at(const Outage *outage, Moment moment);
 bool spells_show_down(const Outage *outage, Moment moment);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* A published step never changes or vanishes: page/course.h. Three nodes play outages, relapses, notes,
- * windows and restarts, and a visitor reads their status page again and again. */
+ * windows, disabled checks and restarts, and a visitor reads their status page again and again. */
 
 #include <string.h>
 
@@ -189,6 +189,24 @@ static void test_example_of_the_header(void) {
         end();
 }
 
+static void test_disabled_while_down(void) {
+        begin(LEVEL_OWN);
+        set_shop(CHECK_DOWN);
+        say("We are on it.", NOTE_IDENTIFIED);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "shop", "{'disabled':true}"));
+        cluster_play(MINUTE);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "shop", "{'disabled':false}"));
+        cluster_play(MINUTE);
+        set_shop(CHECK_UP);
+        g_assert_cmpstr(course(), ==,
+                        "investigating Detected: shop is down.\n"
+                        "identified Identified: We are on it.\n"
+                        "identified Not observed: shop was still down when the monitoring stopped.\n"
+                        "investigating Detected: shop is down.\n"
+                        "monitoring Ended: shop is no longer down.\n");
+        end();
+}
+
 static GBytes *read_feed(void) {
         _cleanup_(page_data_freep) PageData *data = read_page();
         g_autoptr(GPtrArray) files = page_render(data);
@@ -263,6 +281,7 @@ static void test_window_with_a_past_start(void) {
 typedef struct Play {
         GRand *random;
         GHashTable *published; /* each step that the visitor has read, as text */
+        bool disables; /* instead of adding windows; quptime-http(8) has the limit of both together */
         unsigned n_notes;
         unsigned n_kinds[_PAGE_STEP_KIND_MAX];
 } Play;
@@ -349,6 +368,20 @@ static void restart_a_node(Play *play) {
         }
 }
 
+static void watch(Play *play, unsigned seconds) {
+        for (unsigned n = 0; n < seconds; n += 2) {
+                cluster_play(2 * SEC);
+                visit(play);
+        }
+}
+
+static void disable_for_a_while(Play *play, unsigned i) {
+        assert_done(cluster_change(CHANGE_EDIT, "check", services[i], "{'disabled':true}"));
+        watch(play, pick(play, 40));
+        is_broken[i] = pick(play, 2);
+        assert_done(cluster_change(CHANGE_EDIT, "check", services[i], "{'disabled':false}"));
+}
+
 static void act(Play *play) {
         const unsigned choice = pick(play, 20), i = pick(play, N_SERVICES);
 
@@ -356,6 +389,8 @@ static void act(Play *play) {
                 is_broken[i] = !is_broken[i];
         else if (choice < 17)
                 write_note(play);
+        else if (choice < 19 && play->disables)
+                disable_for_a_while(play, i);
         else if (choice < 19)
                 add_window(play);
         else
@@ -389,12 +424,13 @@ static void read_files(Play *play) {
 }
 
 static void test_seeds(void) {
-        const unsigned n_seeds = g_getenv("QUPTIME_LONG") ? 300 : 12;
+        const unsigned n_seeds = g_getenv("QUPTIME_LONG") ? 300 : 18;
         Play play = {};
 
         for (unsigned seed = 1; seed <= n_seeds; seed++) {
                 g_test_message("seed %u", seed);
                 play.random = g_rand_new_with_seed(seed);
+                play.disables = seed % 3 == 0;
                 play.published = g_hash_table_new(g_str_hash, g_str_equal);
                 begin(LEVEL_OWN);
                 for (unsigned i = 0; i < N_ACTS; i++) {
@@ -420,6 +456,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/published-steps/upgrade-keeps-an-old-entry", test_upgrade_keeps_an_old_entry);
         g_test_add_func("/core/published-steps/work-that-ends-early", test_work_that_ends_early);
         g_test_add_func("/core/published-steps/window-with-a-past-start", test_window_with_a_past_start);
+        g_test_add_func("/core/published-steps/disabled-while-down", test_disabled_while_down);
         g_test_add_func("/core/published-steps/seeds", test_seeds);
         return g_test_run();
 }
