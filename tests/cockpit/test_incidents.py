@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from service import Service, ServicePage
+from service import LOAD, Service, ServicePage
 
 import harness
 from harness import Cluster, TcpTarget, wait_for
@@ -204,7 +204,7 @@ def test_an_update_keeps_the_readers_of_its_thread() -> None:
 
         write(page, "checks", "Tell customers", "A disk was full.")
         page.sees("A page that shows mail does not have this thread.", "dialog")
-        assert page.differences({"checks": "search,shop"}) == []
+        wait_for("the ticks", lambda: page.differences({"checks": "search,shop"}) == [])
         look(page, "readers")
         page.submit("Publish")
         assert readers_of("A disk was full.") == ["acme"]
@@ -216,6 +216,29 @@ def test_an_update_keeps_the_readers_of_its_thread() -> None:
         write(page, "checks/mail", "Write a note", "Mail has the same cause.")
         page.submit("Publish")
         assert readers_of("Mail has the same cause.") == ["acme", "zeta"]
+
+
+def test_an_explanation_keeps_the_readers_of_the_outage() -> None:
+    with shop(1) as (s, (page,)):
+        s.node.quctl("page", "add", "acme", "--checks", "shop,search")
+        s.node.quctl("page", "add", "zeta", "--checks", "mail")
+        s.become("down", *SERVICES)
+        s.node.quctl("note", "add", "We are on it.", "shop")
+        s.become("up", *SERVICES)
+        s.node.quctl("note", "add", "It works.", "shop", "--status=resolved")
+        wait_for("the history", lambda: sum(bool(row["end"]) for row in s.rows("history")) == len(SERVICES))
+
+        write(page, "checks/shop", "Write a note", "This loads the forms of notes.")
+        page.run(LOAD + """
+            scope.close();
+            const [outages] = await (await load("host.js")).call("ListIncidents", {}, "", 0);
+            await (await load("forms/note.js")).explainOutages(outages);""")
+        page.until("return scope.open")
+        wait_for("the ticks", lambda: page.differences({"checks": "search,shop"}) == [])
+        page.fill(text="A disk was full.")
+        page.submit("Publish")
+        wait_for("the note", lambda: "A disk was full." in s.node.quctl("page", "show", "acme").stdout)
+        assert "A disk was full." not in s.node.quctl("page", "show", "zeta").stdout
 
 
 def test_investigating_reports_trouble_with_a_service_that_works() -> None:

@@ -146,6 +146,38 @@ def test_each_form_on_a_phone():
     walk(360, 640)
 
 
+def test_a_form_follows_what_it_has_stated():
+    def press(label):
+        page.click(label)
+        page.until("return scope.open")
+
+    def confirm():
+        page.run("scope.querySelector('button.primary').click()")
+
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "tcp", "web", node.advertise, "--interval=1h")
+        node.quctl("alert", "add", "webhook", "spare", "--url=http://127.0.0.1:1/")
+        with Service(node) as service, ServicePage(service.url, service.password) as page:
+            page.log_in()
+            page.go("alerts")
+            press("Remove")
+            node.quctl("check", "edit", "web", "--alerts=spare")
+            confirm()
+            page.sees("The effects have changed", "dialog")
+            assert "web" in page.text("dialog") and "spare" in node.quctl("alert", "list").stdout
+            confirm()
+            page.sees("Removed spare.", "#messages")
+
+            page.go("settings")
+            press("Set the address")
+            proposed = page.value("cockpit_url")
+            node.quctl("cluster", "edit", "--heartbeat-url=http://127.0.0.1:1/")
+            confirm()
+            page.sees(CONFLICT, "dialog")
+            assert proposed and page.value("cockpit_url") == proposed
+
+
 def test_the_daemon_refuses_an_old_revision():
     def call(method, *arguments):
         return page.run(LOAD + """

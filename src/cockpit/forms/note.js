@@ -306,15 +306,31 @@ export async function explainOutages(outages) {
         throw new Error("The history on this node lacks the outage.");
     if (outages.some(outage => !outage.end))
         return writeNote(checks);
-    const ids = servicesOf(checks, await list("ListPublicChecks")).map(({ id }) => id);
+    const [publicChecks, notes] = await Promise.all([list("ListPublicChecks"), list("ListNotes")]);
+    const services = servicesOf(checks, publicChecks);
     const starts = [...new Set(outages.map(({ start }) => start).sort().map(start => timeText(start)))];
-    const wasDown = checks.some(({ id }) => ids.includes(id));
+    const wasDown = checks.some(check => services.some(({ id }) => id === check.id));
+    // If the notes during the outages went to one customer, so does this one, unless its writer chooses more.
+    const [first] = outages.map(({ start }) => Date.parse(start)).sort((a, b) => a - b);
+    const told = notes.filter(note =>
+        Date.parse(note.at) >= first && services.some(({ id }) => note.checks.includes(id)));
+    const hasOtherReaders = (/** @type {Named} */ { name }) =>
+        told.length > 0 && told.every(note => checksWithOtherReaders(note, publicChecks).includes(name));
+    const readers = services.filter(service => !hasOtherReaders(service)).map(({ name }) => name).sort();
+    const hasChoice = services.length > 1;
     return openNoteForm(() => ({
         title: `Explain the outage of ${namesText(checks, 1)}`,
         intro: `Status pages show this note with the ${starts.length > 1 ? "outages" : "outage"} of ` +
             `${starts.join(" and ")}.`,
-        fields: [TITLE, TEXT],
-    }), values => ({ ...values, ...!wasDown && { impact: "minor" }, status: "resolved", checks: ids, incidents }));
+        fields: hasChoice ? [TITLE, TEXT, { ...CHECKS, required: true }] : [TITLE, TEXT],
+        values: { checks: readers },
+    }), values => ({
+        ...!hasChoice && { checks: services.map(({ id }) => id) },
+        ...values,
+        ...!wasDown && { impact: "minor" },
+        status: "resolved",
+        incidents,
+    }));
 }
 
 /**
@@ -348,7 +364,7 @@ export function withdrawNote(note) {
     const withdrawal = { id, thread, checks, all, text: "" };
     const form = openForm({
         title: "Withdraw this note?",
-        intro: text,
+        facts: { shown: text, read: now => now.text },
         verb: "Withdraw",
         isDangerous: true,
         subject: {

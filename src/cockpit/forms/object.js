@@ -34,6 +34,8 @@ const LABELS = {
     Page: {
         name: "Name", title: "Title", description: "Description", checks: "Checks", tags: "Tags", groups: "Groups",
         labels: "Labels", links: "Links", url: "Address", language: "Language", time_zone: "Time zone", logo: "Logo",
+        after: "Shortest incident", noindex: "Hide from search engines", only_by_name: "Only by its name",
+        words: "Own texts", css: "Style", folded: "Folded groups", degraded_by: "Degraded by",
     },
 };
 
@@ -197,14 +199,20 @@ export async function removeObject(noun, object) {
     const action = noun === "Window" ? "on-call" : "configure";
     const method = /** @type {const} */ (`Remove${noun}`);
     const isOnPages = noun === "Check" || noun === "Window";
-    const [subject, headlines, effects] = await Promise.all([
-        subjectOf(noun, object.id),
-        isOnPages ? readHeadlines(action, { method, targets: [object.id] }) : [],
-        readRemovalEffects(action, method, [object.id]),
-    ]);
+
+    async function read() {
+        const [headlines, effects] = await Promise.all([
+            isOnPages ? readHeadlines(action, { method, targets: [object.id] }) : [],
+            readRemovalEffects(action, method, [object.id]),
+        ]);
+        return [effects, headlinesBlock(headlines)];
+    }
+
+    const [subject, shown] = await Promise.all([subjectOf(noun, object.id), read()]);
     openForm({
         title: `Remove ${object.name}?`,
-        intro: [el("p", {}, REMOVAL_EFFECTS[noun]), effects, headlinesBlock(headlines)],
+        intro: el("p", {}, REMOVAL_EFFECTS[noun]),
+        facts: { shown, read },
         verb: "Remove",
         isDangerous: true,
         subject,

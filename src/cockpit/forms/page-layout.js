@@ -66,7 +66,8 @@ export class Layout {
      * @returns {CheckName}
      */
     find(reference) {
-        return this.byId.get(reference) ?? this.byName.get(reference) ?? { id: reference, name: reference, tags: [], revision: 0 };
+        return this.byId.get(reference) ?? this.byName.get(reference) ??
+            { id: reference, name: reference, tags: [], revision: 0 };
     }
 
     /**

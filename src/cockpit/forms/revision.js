@@ -17,6 +17,13 @@ import { isSame } from "./control.js";
  * @property {Pick<Field, "name" | "label" | "input">[]} fields those to compare
  */
 
+/**
+ * What a form says about its subject, such as the effects of a removal. These change with other objects too.
+ * @typedef {object} Facts
+ * @property {Content} shown
+ * @property {(now: Row) => Content | Promise<Content>} read
+ */
+
 const CHANGES_SHOWN = 8;
 const VALUE_MAX_CHARS = 60;
 
@@ -38,7 +45,7 @@ function valueText(value, input) {
     if (typeof value === "boolean")
         return value ? "yes" : "no";
     if (text.length > VALUE_MAX_CHARS)
-        return null;
+        return `${[...text].slice(0, VALUE_MAX_CHARS).join("")}…`;
     return (input === "duration" ? shortDuration(text) : text) || "(none)";
 }
 
@@ -46,7 +53,8 @@ function valueText(value, input) {
 export function conflictBlock({ name, fields }, shown, now, verb) {
     const lines = changedFields(fields, shown, now).map(field => {
         const [from, to] = [shown, now].map(row => valueText(row[field.name], field.input));
-        return from && to && field.name in shown ? `${field.label}: ${from} → ${to}` : `${field.label}: changed`;
+        const isTold = from && to && from !== to && field.name in shown;
+        return isTold ? `${field.label}: ${from} → ${to}` : `${field.label}: changed`;
     });
     const rest = lines.length > CHANGES_SHOWN ? [`and ${lines.length - CHANGES_SHOWN} more`] : [];
     return callout("bad", [
@@ -54,6 +62,10 @@ export function conflictBlock({ name, fields }, shown, now, verb) {
         [...lines.slice(0, CHANGES_SHOWN), ...rest].map(line => el("span", { class: "edited" }, line)),
     ]);
 }
+
+/** @param {string} verb of the main button */
+export const newFactsBlock = verb =>
+    callout("bad", `The effects have changed, so nothing is done yet. Review them, and choose ${verb} again.`);
 
 /** A daemon of LEVEL_MIN takes a revision only with the edit of a check, an alert or a page. */
 const takesRevisions = () => currentCluster()?.node.SettingsRevision !== undefined;

@@ -124,10 +124,13 @@ export async function changeInterval(checks, changeSelected) {
 
 /** @param {Check[]} checks @param {ChangeSelected} changeSelected */
 export async function removeChecks(checks, changeSelected) {
-    const [headlines, effects] = await Promise.all([
-        readHeadlinesOfChecks("configure", "RemoveCheck", checks),
-        readRemovalEffects("configure", "RemoveCheck", checks.map(({ id }) => id)),
-    ]);
+    async function read() {
+        const [headlines, effects] = await Promise.all([
+            readHeadlinesOfChecks("configure", "RemoveCheck", checks),
+            readRemovalEffects("configure", "RemoveCheck", checks.map(({ id }) => id)),
+        ]);
+        return [effects, headlinesBlock(headlines)];
+    }
 
     /** @type {SelectionAction} */
     async function remove(onChanged) {
@@ -137,11 +140,8 @@ export async function removeChecks(checks, changeSelected) {
 
     openForm({
         title: `Remove ${countText(checks.length, "check")}?`,
-        intro: [
-            el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`),
-            effects,
-            headlinesBlock(headlines),
-        ],
+        intro: el("p", {}, `This ends the monitoring of ${namesText(checks)}. The settings are lost.`),
+        facts: { shown: await read(), read },
         verb: "Remove",
         isDangerous: true,
         subject: await selectionSubject(checks),

@@ -257,7 +257,8 @@ bool plan_settings(Plan *plan) {
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
 
-        if (plan->change->base_revision > 0 && plan->change->base_revision != cluster_meta_revision(plan->current))
+        if (plan->change->base_revision > 0 &&
+                        plan->change->base_revision != cluster_meta_revision(plan->current))
                 return plan_refuse(plan, CHANGE_CONFLICT,
                                 "The settings were changed in the meantime. Review them and try again.");
         if (codec_update(&document_type, body, strlen(body), edited, /* ret_named= */ NULL, &error) < 0)

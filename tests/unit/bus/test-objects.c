@@ -348,7 +348,8 @@ static void test_edit(void) {
         g_assert_cmpstr(w.manager->last->target, ==, "pager");
         g_assert_cmpstr(w.manager->last->body, ==,
                         "{\"id\":\"a-1\",\"type\":\"smtp\",\"smtp_password\":{\"kept\":true},"
-                        "\"smtp_port\":465,\"revision\":12}");
+                        "\"smtp_port\":465}");
+        g_assert_cmpuint(w.manager->last->base_revision, ==, 12);
         g_assert_cmpstr(value_alert(w.manager->value, "a-1")->smtp_password, ==, "hunter2");
 
         assert_done(manager_call(&w, client, "EditAlert", "sa{sv}", "pager", 1, "smtp_password", "s",
