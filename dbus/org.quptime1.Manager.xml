@@ -112,6 +112,18 @@
     </method>
 
     <!--
+      ListTaggedChecks: Like ListChecks(), but offset, limit and total cover only the checks that the filter selects.
+      Its one member is tags (as). A check needs one of these, and "a+b" needs both.
+    -->
+    <method name="ListTaggedChecks">
+      <arg type="a{sv}" name="filter" direction="in"/>
+      <arg type="t" name="offset" direction="in"/>
+      <arg type="t" name="limit" direction="in"/>
+      <arg type="aa{sv}" name="checks" direction="out"/>
+      <arg type="t" name="total" direction="out"/>
+    </method>
+
+    <!--
       FindChecks: Lists the check whose ID or name is text. If there is none, lists the first 10 checks whose IDs begin
       with text, ignoring case. The rows are those of ListChecks(). The list is empty if nothing matches.
     -->

@@ -13,5 +13,6 @@ room_sources = files(
         'paths.c',
         'rows.c',
         'suggestion.c',
+        'tag-filter.c',
         'trial.c',
 )

@@ -1330,6 +1330,10 @@ type StatusNote = {
     keeps_others: boolean;
 };
 
+type TagFilter = {
+    tags: string[];
+};
+
 type TestResult = {
     alert: string;
     delivered: boolean;
@@ -1446,6 +1450,7 @@ interface Methods {
     GetSummary(): [summary: Overview];
     ListPeers(): [peers: PeerInfo[]];
     ListChecks(offset: number, limit: number): [checks: CheckInfo[], total: number];
+    ListTaggedChecks(filter: Partial<TagFilter>, offset: number, limit: number): [checks: CheckInfo[], total: number];
     FindChecks(text: string): [checks: CheckInfo[]];
     ReadJson(method: string, arguments: object): [json: string];
     QueryChecks(query: Partial<CheckQuery>): [summary: Overview, counts: QueryCounts, checks: CheckInfo[]];
@@ -1469,12 +1474,12 @@ interface Methods {
     EditCheck(id_or_name: string, fields: Partial<CheckSettings>): [version: number];
     PutCheck(name: string, check: Partial<CheckSettings>): [id: string, version: number];
     RemoveCheck(id_or_name: string): [version: number];
+    RemoveCheckIfUnchanged(id_or_name: string, revision: number): [version: number];
     EnableCheck(id_or_name: string): [version: number];
     DisableCheck(id_or_name: string): [version: number];
     EditChecks(request: Partial<ChecksEdit>): [version: number];
     EnableChecks(request: Partial<CheckSelection>): [version: number];
     DisableChecks(request: Partial<CheckSelection>): [version: number];
-    RemoveCheckIfUnchanged(id_or_name: string, revision: number): [version: number];
     RemoveChecks(request: Partial<CheckSelection>): [version: number];
     TestCheck(id_or_name: string, state: string): [results: TestResult[]];
     TryCheck(id_or_name: string, fields: Partial<CheckSettings>): [dry_run: Trial, warnings: DocumentWarning[]];

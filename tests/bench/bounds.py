@@ -143,7 +143,13 @@ BOUNDS: dict[str, dict[str, float]] = {
     },
     "features": {  # with 200 times as many checks
         "same result against 50 checks": 3.5,
+        "list of a tag against 50 checks": 2,
+        "private view of a tag against 50 checks": 5,
+        "import against 50 checks": 3.5,
         "all checks against 50 checks": 70,
+    },
+    "hanging": {
+        "peak memory": 0.85,
     },
     "history": {
         "megabytes of `history.db`": 600,
@@ -169,9 +175,16 @@ BOUNDS: dict[str, dict[str, float]] = {
         "peak of a further apply": 1.05,
         "promised peak": 64,
     },
+    "memory-probing": {
+        "peak": 0.85,
+    },
     "nodes": {
         "probes of 9 nodes against 3": 0.36,
         "wrong state changes": 0,
+    },
+    "openssl": {
+        "OpenSSL against GnuTLS": 1.5,
+        "failed probes": 0,
     },
     "render": {
         "message against a parsed template": 10,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""How long a user waits for combined tags, waits, tokens and the history, among 10,000 checks and among 50.
+"""How long a user waits for tags, waits, tokens, lines, customers and the history, among 10,000 checks and among 50.
 
 Two clusters of three nodes take turns. Each step runs on a follower, through quctl, the HTTP API, quptime-http or
 the page in Chromium. quctl makes the calls of D-Bus, so its times stand for those too.
@@ -135,6 +135,14 @@ SAME_RESULT: dict[str, Step] = {
     "`check add --login-url`": quctl("check add http orders {site.url} --login-url={site.url} --login-data=a=b "
                                      "--login-token=token --interval=24h"),
     "`check remove` of two": quctl("check remove rpc orders"),
+    "`check add --via --proxy`": quctl("check add tcp printer 192.168.1.9:9100 --via=fleet-0 --interval=24h "
+                                       "--proxy=socks5://127.0.0.1:1 --disabled"),
+    "`check show` behind a line": quctl("check show printer"),
+    "`check remove` behind a line": quctl("check remove printer"),
+    "`alert add --customer`": quctl("alert add webhook client --url={site.url} --tags=shop+prod --customer --disabled"),
+    "`alert remove` of a customer": quctl("alert remove client --yes"),
+    "`alert add --turn`": quctl("alert add webhook duty --url={site.url} --tags=shop+prod --turn=1/2 --disabled"),
+    "`alert remove` of a turn": quctl("alert remove duty --yes"),
     "API: status": call("GET", "status"),
     "API: wait": call("POST", "wait", {"checks": ["fleet-0"]}),
     "API: acknowledge": call("POST", "acknowledge", {"tags": ["shop+prod"]}),
@@ -146,14 +154,23 @@ SAME_RESULT: dict[str, Step] = {
     "page: the tokens": show("settings", "deploy"),
     "page: the alerts": leave_the_view,
 }
+OF_TAG: dict[str, Step] = {
+    "`status --tags` in a script": quctl("status --tags=shop+prod", status=6),
+    "`status --tags --json`": quctl("--json=short status --tags=shop+prod", status=6),
+    "`check list --tags`": quctl("check list --tags=shop+prod"),
+}
 # These read or list every check.
 ALL_CHECKS: dict[str, Step] = {
-    "`status --tags` in a script": quctl("status --tags=shop+prod", status=6),
     "`history --timeline`": quctl("history --timeline"),
     "`check private`": quctl("check private"),
-    "private view of a tag": visit("{site.private}/?tag=shop%2Bprod"),
     "`/metrics`": visit("{site.metrics}"),
-    "an import of 50 monitors": try_an_import,
+}
+FIGURES: dict[str, dict[str, Step]] = {
+    "same result": SAME_RESULT,
+    "list of a tag": OF_TAG,
+    "private view of a tag": {"private view of a tag": visit("{site.private}/?tag=shop%2Bprod")},
+    "import": {"an import of 50 monitors": try_an_import},
+    "all checks": ALL_CHECKS,
 }
 
 
@@ -177,8 +194,8 @@ def main() -> None:
 
     with Fleet(["tcp"]) as fleet, contextlib.ExitStack() as stack:
         sites = [Site(stack, fleet, options.checks), Site(stack, fleet, FEW)]
-        figures.worst_ratio("same result against 50 checks", "ms", measure(SAME_RESULT, sites, options.rounds))
-        figures.worst_ratio("all checks against 50 checks", "ms", measure(ALL_CHECKS, sites, options.rounds))
+        for name, steps in FIGURES.items():
+            figures.worst_ratio(f"{name} against 50 checks", "ms", measure(steps, sites, options.rounds))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The memory of three nodes: its peak while checks are added, what stays resident, and its peak in a further apply.
 
-A quarter each of the checks are http, https, tcp and icmp. They are daily, so no probe is under way at the end.
+A quarter each of the checks are http, https, tcp and icmp. By default they are daily, so no probe is under way
+at the end.
 One build runs after the other: on an overloaded machine probes pile up, and would decide the result.
 """
 
@@ -21,7 +22,7 @@ def measure(build, options):
     """In MiB, by the name of the figure."""
     with Fleet() as fleet, bench.clusters(lambda: fleet.cluster(3), [build]) as (cluster,):
         nodes = cluster.with_real_elections().up().nodes
-        fleet.add_checks(nodes[0], options.checks, interval=86400)
+        fleet.add_checks(nodes[0], options.checks, options.interval)
         bench.wait_until_all("up", nodes[:1], options.checks)
         time.sleep(options.rest)
         master, *followers = (bench.memory_mib(node.process.pid, "VmRSS") for node in nodes)
@@ -34,6 +35,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--checks", type=int, default=10000)
     parser.add_argument("--rest", type=float, default=65, help="in seconds")
+    parser.add_argument("--interval", type=int, default=86400, help="in seconds")
     options = parser.parse_args()
 
     sides = [measure(build, options) for build in bench.BUILDS]

@@ -14,6 +14,20 @@ bus_stall = executable(
 )
 render = executable('render', 'render.c', dependencies: pure_dep)
 
+# The daemon as it is built where libcurl uses OpenSSL, without a second build of all sources.
+libcurl_openssl = cc.find_library(':libcurl.so.4', required: false)
+if curl_tls == 'gnutls' and libcurl_openssl.found()
+        executable(
+                'quptimed-openssl',
+                files('../../src/io/net/curl-openssl.c', '../../src/quptimed.c'),
+                include_directories: src_inc,
+                link_args: '-Wl,--allow-multiple-definition', # curl-openssl.c comes before curl-gnutls.c, and wins
+                link_with: [libquptime_shell, libquptime_api, libquptime_pure],
+                dependencies: [libcurl_openssl, dependency('openssl')] + shell_deps,
+                build_by_default: false,
+        )
+endif
+
 short_forms = {
         'detection': ['--checks', '15', '--cycles', '1'],
         'lists': ['--checks', '2500', '--rounds', '1'],

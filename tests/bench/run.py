@@ -57,7 +57,8 @@ def prepare(options: argparse.Namespace) -> dict[str, str]:
     env = {"QUPTIME_BUILD": str(build), "QUPTIME_BENCH_HELPERS": str(build), "QUPTIME_RELEASE_BUILD": ""}
     if options.suite:
         return env
-    further = {"large": [PARTS["large"].command], "render": ["tests/bench/render"]}
+    further = {"large": [PARTS["large"].command], "render": ["tests/bench/render"],
+               "openssl": ["tests/bench/quptimed-openssl"]}
     targets = builds.HELPERS + further.get(options.part, [])
     if "QUPTIME_BUILD" not in os.environ:
         targets += [*builds.PROGRAMS, "src/clients/http/quptime-http"]

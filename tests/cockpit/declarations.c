@@ -13,6 +13,7 @@
 #include "api/answer.h"
 #include "api/form-fields.h"
 #include "api/methods.h"
+#include "api/tag-filter.h"
 #include "bus/changes.h"
 #include "bus/lists.h"
 #include "bus/methods.h"
@@ -117,6 +118,7 @@ static const Table tables[] = {
         { "SeenHeader", &seen_header_type },
         { "ShownFinding", &shown_finding_type },
         { "StatusNote", &status_note_type, WORDS("AddNote", "FindThreads", "PreviewNote") },
+        { "TagFilter", &tag_filter_type, WORDS("ListTaggedChecks") },
         { "TestResult", &test_result_type },
         { "TokenInfo", &token_info_type },
         { "TokenReply", &token_reply_type },

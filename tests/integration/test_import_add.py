@@ -205,6 +205,19 @@ def test_a_check_is_recognized_by_what_it_probes() -> None:
         assert entries(node, "checks")["shop"]["id"] != first_id
 
 
+def test_names_that_look_like_other_values_are_recognized() -> None:
+    names = ["007", "1e3", "1.50", "true", "null", "~", "no", "0x1F", "2027-01-10"]
+    with Cluster(1) as cluster:
+        node, where = cluster.up().nodes[0], cluster.base
+        (where / "list.csv").write_text("name,url\n" + "".join(f"{name},{URL}/{i}\n" for i, name in enumerate(names)))
+        importer(node, "csv", where / "list.csv", "--add")
+        before = entries(node, "checks")
+        assert set(before) >= set(names)
+        second = importer(node, "csv", where / "list.csv", "--add", status=1)
+        assert second.startswith(", ".join(map(json.dumps, names)) + ": SKIPPED: this check exists already\n"), second
+        assert entries(node, "checks") == before
+
+
 def test_a_name_that_is_taken_after_the_preview_is_refused() -> None:
     with Cluster(1) as cluster, folder({"list": f"shop {URL}/new\nblog {URL}\n"}) as place:
         node = cluster.up().nodes[0]

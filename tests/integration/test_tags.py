@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """shop+prod means both tags, wherever tags select. test_api.py has the tokens."""
 
+import concurrent.futures
 import contextlib
 import json
 import re
@@ -112,6 +113,57 @@ def test_warnings_judge_the_whole_entry():
         assert "has the tag Prod, so it is not selected" in warnings("check", "edit", "cart", "--tags=shop,Prod")
         assert "has the single tag shop+prod" in warnings("check", "edit", "cart", "--tags=shop+prod")
         assert "single tag" not in warnings("check", "edit", "catalog", "--tags=c++")
+
+
+def test_a_tag_has_the_rows_of_the_whole_list():
+    """The tag "most" needs two pages, and "few" has checks on both sides of the first page's end."""
+    def tags_of(number):
+        return ["few"] if number % 100 == 0 else ["most"]
+
+    def names(*options):
+        return [row["name"] for row in json.loads(node.quctl("--json=short", "check", "list", *options).stdout)]
+
+    with Cluster(1) as cluster:
+        node, count = cluster.up().nodes[0], 1150
+        checks = [{"name": f"c{i}", "type": "tcp", "target": "127.0.0.1:1", "disabled": True, "tags": tags_of(i)}
+                  for i in range(count)]
+        (cluster.base / "checks.yaml").write_text(json.dumps({"checks": checks}))
+        node.quctl("config", "apply", cluster.base / "checks.yaml", "--add", "--yes")
+        everything = names()
+        assert len(everything) == count
+        for tag in "few", "most":
+            assert names(f"--tags={tag}") == [name for name in everything if tag in tags_of(int(name[1:]))]
+        assert names("--tags=most,few") == everything
+        assert set(names("--tags=few", "c1")) == {"c1", *names("--tags=few")}
+        if HTTP.exists():
+            for tag, n_matches in ("few", 12), ("most", 1138), ("none", 0), ("%ff", 0):
+                with served(node, private=True) as url:
+                    get(f"{url}/check/c1")
+                    assert f": {n_matches} of {count}." in get(f"{url}/?tag={tag}")[1], tag
+
+
+def test_the_private_view_of_a_tag_speaks_of_all_checks():
+    def without_times(html):
+        return re.sub(r"\d+", "0", re.search(r"<h1.*?<form", html, re.DOTALL)[0])
+
+    if not HTTP.exists():
+        return "needs the package libsoup-3.0-dev"
+    with shop() as (cluster, node, web), served(node, private=True) as url:
+        assert names_in(get(f"{url}/?tag=shop%2Bprod")[1]) == {"cart"}
+        fail_all(cluster, web)
+        wait_for("the headline", lambda: "4 " in re.search(r"<h1.*?</h1>", get(f"{url}/?tag=staging")[1], re.DOTALL)[0])
+        of_tag = get(f"{url}/?tag=staging")[1]
+        assert ": 1 of 4." in of_tag and 'href="check/' in of_tag
+        assert without_times(of_tag) == without_times(get(f"{url}/?name=sandbox")[1])
+
+        visits = {"tag=staging": 1, "tag=shop": 3, "tag=prod": 2, "name=ca": 2}
+        for query, n_matches in visits.items():  # in turn, and then at once
+            assert f": {n_matches} of 4." in get(f"{url}/?{query}")[1]
+        with served(node, private=True) as other, concurrent.futures.ThreadPoolExecutor(len(visits)) as pool:
+            get(f"{other}/check/cart")
+            pages = pool.map(lambda query: get(f"{other}/?{query}")[1], visits)
+            assert all(f": {n_matches} of 4." in page for page, n_matches in zip(pages, visits.values()))
+    return None
 
 
 def test_the_metrics_have_each_tag_once():

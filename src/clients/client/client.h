@@ -91,9 +91,10 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr);
 /* The cluster's time, which dates all that the daemon says. Until the node is read, this host's. */
 usec_t client_time(const Client *client);
 /* ListChecks, a page at a time: with thousands of checks the first are there long before the last. Waits.
- * checks: of CheckInfo, consumed. */
+ * checks: of CheckInfo, consumed. With tags, the checks that they do not select may be missing. */
 typedef void (*client_page_t)(GPtrArray *checks, void *userdata);
-int client_read_checks(Client *client, client_page_t take, void *userdata, ClientError *reterr);
+int client_read_checks(Client *client, char *const *tags, client_page_t take, void *userdata,
+                ClientError *reterr);
 /* Returns all rows of a method such as ListChecks. Waits. */
 int client_read(Client *client, const char *method, GPtrArray **ret, ClientError *reterr);
 /* Returns the checks that the text can mean as ID, name or start of an ID, or the first few of them.

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/json.h"
+#include "api/tag-filter.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "client/internal.h"
@@ -131,22 +132,31 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {
 
 /* ---- lists ---- */
 
-char *page_arguments(unsigned offset, unsigned limit) {
-        return g_strdup_printf("{\"offset\":%u,\"limit\":%u}", offset, limit);
+const Method *page_method(char *const *tags) {
+        return method_find(tags ? "ListTaggedChecks" : "ListChecks");
+}
+
+char *page_arguments(char *const *tags, unsigned offset, unsigned limit) {
+        GString *json = g_string_new(NULL);
+
+        g_string_printf(json, "{\"offset\":%u,\"limit\":%u", offset, limit);
+        if (tags)
+                codec_encode(&tag_filter_type, &(TagFilter){ .tags = (char **) tags }, g_string_append(json, ",\"filter\":"));
+        return g_string_free(g_string_append_c(json, '}'), /* free_segment= */ FALSE);
 }
 
 /* A page is requested in advance: the daemon builds it while the client decodes the previous page. */
-static int page_ask(Client *client, unsigned offset, Pending *page, ClientError *reterr) {
+static int page_ask(Client *client, char *const *tags, unsigned offset, Pending *page, ClientError *reterr) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL;
-        g_autofree char *arguments = page_arguments(offset, BUS_LIST_MAX);
+        g_autofree char *arguments = page_arguments(tags, offset, BUS_LIST_MAX);
         int r;
 
-        r = request_new(client, method_find("ListChecks"), arguments, /* interactive= */ false, &request,
-                        reterr);
+        r = request_new(client, page_method(tags), arguments, /* interactive= */ false, &request, reterr);
         return r < 0 ? r : pending_send(client, request, page, reterr);
 }
 
-int client_read_checks(Client *client, client_page_t take, void *userdata, ClientError *reterr) {
+static int read_pages(Client *client, char *const *tags, client_page_t take, void *userdata,
+                ClientError *reterr) {
         _cleanup_(pending_done) Pending version = {}, page = {};
         unsigned offset = 0;
         uint64_t total = 0;
@@ -157,7 +167,7 @@ int client_read_checks(Client *client, client_page_t take, void *userdata, Clien
 
         r = version_ask(client, &version, reterr);
         if (r >= 0)
-                r = page_ask(client, 0, &page, reterr);
+                r = page_ask(client, tags, 0, &page, reterr);
         if (r >= 0)
                 r = version_wait(client, &version, reterr);
         while (r >= 0) {
@@ -169,10 +179,10 @@ int client_read_checks(Client *client, client_page_t take, void *userdata, Clien
                 offset += BUS_LIST_MAX;
                 if (r >= 0 && offset < total) {
                         asked = true;
-                        r = page_ask(client, offset, &page, reterr);
+                        r = page_ask(client, tags, offset, &page, reterr);
                 }
                 if (r >= 0)
-                        r = answer_read(method_find("ListChecks"), reply, &answer, reterr);
+                        r = answer_read(page_method(tags), reply, &answer, reterr);
                 if (r < 0)
                         break;
                 total = MIN(answer->total, CHECKS_MAX + PEERS_MAX);
@@ -180,9 +190,20 @@ int client_read_checks(Client *client, client_page_t take, void *userdata, Clien
                 if (offset >= total)
                         break;
                 if (!asked) /* only the first page says how many there are */
-                        r = page_ask(client, offset, &page, reterr);
+                        r = page_ask(client, tags, offset, &page, reterr);
         }
         return r;
+}
+
+int client_read_checks(Client *client, char *const *tags, client_page_t take, void *userdata,
+                ClientError *reterr) {
+        const int r = read_pages(client, tags, take, userdata, reterr);
+        const bool lacks_filter = tags && r == -EBADR; /* a daemon at LEVEL_MIN */
+
+        if (!lacks_filter)
+                return r;
+        client_error_done(reterr);
+        return read_pages(client, /* tags= */ NULL, take, userdata, reterr);
 }
 
 static const struct {
@@ -228,7 +249,7 @@ int client_read(Client *client, const char *method, GPtrArray **ret, ClientError
         if (lists[i].type == &check_info_type) {
                 g_autoptr(GPtrArray) checks = g_ptr_array_new_with_free_func(check_info_free_item);
 
-                r = client_read_checks(client, collect, checks, reterr);
+                r = client_read_checks(client, /* tags= */ NULL, collect, checks, reterr);
                 if (r >= 0)
                         *ret = g_steal_pointer(&checks);
                 return r;

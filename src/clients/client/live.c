@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The live copy. A refresh reads the node, the peers, the alerts and then the checks, in pages so that the
- * event loop stays responsive. A frugal client reads the summary last, or an excerpt with it. A signal is
+ * event loop stays responsive. A frugal client reads the summary last, or an excerpt with it. So does
+ * a reading of one tag, which keeps its checks apart from the others. A signal is
  * applied immediately to the visible rows and to those of a running refresh, and schedules another
  * refresh. */
 
@@ -10,6 +11,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/list.h"
 #include "base/names.h"
 #include "client/cards.h"
 #include "client/excerpt.h"
@@ -36,6 +38,7 @@ typedef enum Step {
         READ_PEERS,
         READ_ALERTS,
         READ_EXCERPT,
+        READ_TAGGED,
         READ_CHECKS,
         READ_SUMMARY,
         READ_CARDS
@@ -66,6 +69,9 @@ struct Live {
         GPtrArray *cards;
         Excerpt *excerpt; /* NULL: readings take all checks */
         bool has_excerpt; /* in `checks` */
+        char *tag; /* the next or running reading takes only its checks; NULL: all */
+        GPtrArray *tagged; /* of CheckInfo, from the last reading; NULL: that took all checks */
+        bool owes_all_checks; /* somebody waits for them, so no reading may take only a tag */
         usec_t read_at;
         char *problem;
 
@@ -198,6 +204,7 @@ static const Method *step_method(Step step) {
                 [READ_PEERS] = "ListPeers",
                 [READ_ALERTS] = "ListAlerts",
                 [READ_EXCERPT] = "QueryChecks",
+                [READ_TAGGED] = "ListTaggedChecks",
                 [READ_CHECKS] = "ListChecks",
                 [READ_SUMMARY] = "GetSummary",
                 [READ_CARDS] = "ListIncidentCards",
@@ -216,6 +223,7 @@ static void drop_reading(Live *live) {
 
 static void fail(Live *live, int error, const char *problem) {
         drop_reading(live);
+        g_clear_pointer(&live->tag, g_free);
         live->checks_due_usec = 0;
         set_problem(live, problem);
         retry(live);
@@ -232,7 +240,9 @@ static int new_request(Live *live, sd_bus_message **ret, ClientError *reterr) {
         if (live->step == READ_NODE)
                 return properties_request(live->client, "GetAll", ret);
         if (live->step == READ_CHECKS)
-                page = page_arguments(live->fresh.list->len, PAGE_ROWS);
+                page = page_arguments(/* tags= */ NULL, live->fresh.list->len, PAGE_ROWS);
+        else if (live->step == READ_TAGGED)
+                page = page_arguments((char *[]){ live->tag, NULL }, /* offset= */ 0, BUS_LIST_MAX);
         else if (live->step == READ_EXCERPT)
                 page = excerpt_arguments(live->excerpt);
         else if (live->step == READ_CARDS)
@@ -297,6 +307,7 @@ static void finish(Live *live) {
         live->ended_usec = now;
         live->read_at = client_time(live->client);
         g_clear_pointer(&live->problem, g_free);
+        g_clear_pointer(&live->tag, g_free);
 
         pause = live->took_usec * (COST_FACTOR - 1);
         if (live->again)
@@ -389,6 +400,8 @@ static void publish_fresh(Live *live) {
         live->checks = live->fresh;
         live->fresh = (Checks){};
         live->has_excerpt = live->step == READ_EXCERPT;
+        live->owes_all_checks = false;
+        g_clear_pointer(&live->tagged, g_ptr_array_unref);
 }
 
 static void take_checks(Live *live, GPtrArray *page, uint64_t total) {
@@ -416,6 +429,19 @@ static void take_excerpt(Live *live, Answer *answer) {
         read_next(live, READ_CHECKS);
 }
 
+/* answer: NULL if the daemon has no filter, as at LEVEL_MIN. */
+static void take_tagged(Live *live, Answer *answer) {
+        const bool fits_one_page = answer && answer->total <= list_length(answer->checks);
+
+        if (!fits_one_page) {
+                g_clear_pointer(&live->tag, g_free);
+                return read_next(live, READ_CHECKS);
+        }
+        g_clear_pointer(&live->tagged, g_ptr_array_unref);
+        live->tagged = answer_take(&answer->checks, check_info_free_item);
+        read_next(live, READ_SUMMARY);
+}
+
 static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(answer_freep) Answer *answer = NULL;
@@ -423,6 +449,10 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
         Live *live = userdata;
         int r;
 
+        if (live->step == READ_TAGGED && sd_bus_message_get_errno(reply) == EBADR) {
+                take_tagged(live, /* answer= */ NULL);
+                return 0;
+        }
         if (is_failure(live, reply))
                 return 0;
         if (live->step == READ_NODE) {
@@ -451,6 +481,8 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
                 take_list(&live->alerts, answer_take(&answer->alerts, alert_info_free_item));
                 if (live->excerpt)
                         read_next(live, READ_EXCERPT);
+                else if (live->tag)
+                        read_next(live, READ_TAGGED);
                 else if (live->with_checks)
                         read_next(live, READ_CHECKS);
                 else
@@ -458,6 +490,9 @@ static int on_reply(sd_bus_message *reply, void *userdata, sd_bus_error *reterr)
                 break;
         case READ_EXCERPT:
                 take_excerpt(live, answer);
+                break;
+        case READ_TAGGED:
+                take_tagged(live, answer);
                 break;
         case READ_CHECKS:
                 take_checks(live, answer_take(&answer->checks, check_info_free_item), answer->total);
@@ -729,6 +764,8 @@ Live *live_free(Live *live) {
         g_clear_pointer(&live->cards, g_ptr_array_unref);
         (void) overview_free(live->summary);
         (void) excerpt_free(live->excerpt);
+        g_clear_pointer(&live->tagged, g_ptr_array_unref);
+        g_free(live->tag);
         g_free(live->problem);
         g_free(live);
         return NULL;
@@ -793,10 +830,29 @@ void client_follow_all_checks(Client *client) {
                 set_timer(client->live, 0);
 }
 
+GPtrArray *client_tagged_checks(const Client *client) {
+        return client->live->tagged;
+}
+
+static void refresh(Live *live, const char *tag) {
+        if (live->tag)
+                drop_reading(live); /* its end must not look like that of this refresh */
+        g_free(live->tag);
+        live->tag = g_strdup(tag);
+        live->checks_due_usec = 0;
+        live->retry_usec = RETRY_MIN_USEC;
+        set_timer(live, 0);
+}
+
 void client_refresh(Client *client) {
-        client->live->checks_due_usec = 0;
-        client->live->retry_usec = RETRY_MIN_USEC;
-        set_timer(client->live, 0);
+        client->live->owes_all_checks = true;
+        refresh(client->live, /* tag= */ NULL);
+}
+
+void client_refresh_tag(Client *client, const char *tag) {
+        const bool reads_all_anyway = client->live->owes_all_checks || client->live->reading;
+
+        refresh(client->live, reads_all_anyway ? NULL : tag);
 }
 
 void client_reconnect(Client *client) {

@@ -160,12 +160,12 @@ ExitStatus daemon_find_checks(Context *context, const char *text, GPtrArray **re
         return error_print(&error);
 }
 
-ExitStatus daemon_list_checks(Context *context, client_page_t page, void *userdata) {
+ExitStatus daemon_list_checks(Context *context, char *const *tags, client_page_t page, void *userdata) {
         ClientError error;
         ExitStatus status;
 
         status = daemon_connect(context);
-        if (status != STATUS_DONE || client_read_checks(context->client, page, userdata, &error) >= 0)
+        if (status != STATUS_DONE || client_read_checks(context->client, tags, page, userdata, &error) >= 0)
                 return status;
         return error_print(&error);
 }

@@ -28,8 +28,8 @@ ExitStatus daemon_list(Context *context, const char *method, GPtrArray **ret);
 GPtrArray *daemon_list_quietly(Context *context, const char *method);
 /* See client_find_checks(). */
 ExitStatus daemon_find_checks(Context *context, const char *text, GPtrArray **ret);
-/* page: as for client_read_checks() */
-ExitStatus daemon_list_checks(Context *context, client_page_t page, void *userdata);
+/* tags and page: as for client_read_checks() */
+ExitStatus daemon_list_checks(Context *context, char *const *tags, client_page_t page, void *userdata);
 
 ExitStatus error_status(const ClientError *error);
 ExitStatus error_print(ClientError *error); /* consumed */

@@ -147,16 +147,33 @@ static void count_and_filter(CheckList *list, GPtrArray *checks) {
         }
 }
 
-ExitStatus check_list_read(CheckList *list, Context *context, GPtrArray **ret) {
-        ExitStatus status = STATUS_DONE;
+static ExitStatus read_pages(CheckList *list, Context *context, client_page_t take, void *userdata) {
+        if (!list->named)
+                return daemon_list_checks(context, list->tags, take, userdata);
+        if (list->tags) /* a named check need not have them, and keeps its place among the others */
+                return daemon_list_checks(context, /* tags= */ NULL, take, userdata);
+        take(g_ptr_array_ref(list->named), userdata);
+        return STATUS_DONE;
+}
 
-        if (list->named && !list->tags)
-                *ret = g_ptr_array_ref(list->named);
+static void collect(GPtrArray *page, void *userdata) {
+        GPtrArray **checks = userdata;
+
+        if (*checks)
+                g_ptr_array_extend_and_steal(*checks, page);
         else
-                status = daemon_list(context, "ListChecks", ret);
-        if (status == STATUS_DONE)
-                count_and_filter(list, *ret);
-        return status;
+                *checks = page;
+}
+
+ExitStatus check_list_read(CheckList *list, Context *context, GPtrArray **ret) {
+        g_autoptr(GPtrArray) checks = NULL;
+        const ExitStatus status = read_pages(list, context, collect, &checks);
+
+        if (status != STATUS_DONE)
+                return status;
+        count_and_filter(list, checks);
+        *ret = g_steal_pointer(&checks);
+        return STATUS_DONE;
 }
 
 /* The array starts with its first check, so that a failed call prints only its error. */
@@ -178,12 +195,8 @@ static void write_page(GPtrArray *checks, void *userdata) {
 ExitStatus check_list_write_json(
                 CheckList *list, Context *context, JsonOutput *output, const char *const *keys) {
         JsonList json = { .list = list, .context = context, .output = output, .keys = keys };
-        ExitStatus status = STATUS_DONE;
+        const ExitStatus status = read_pages(list, context, write_page, &json);
 
-        if (list->named && !list->tags)
-                write_page(g_ptr_array_ref(list->named), &json);
-        else
-                status = daemon_list_checks(context, write_page, &json);
         if (status == STATUS_DONE)
                 json_write(output, json.started ? "]" : "[]");
         return status;

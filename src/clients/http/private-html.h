@@ -34,7 +34,9 @@ typedef struct PrivateCheck {
 
 /* The checks that this visit shows, borrowed from the list. The caller frees the array. */
 GPtrArray *private_list_rows(const Visit *visit, const ClusterReading *list);
-GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const PrivateReports *reports);
+/* summary: of all checks, if the list has only some; else NULL. */
+GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const Overview *summary,
+                const PrivateReports *reports);
 GBytes *private_check_html(const Visit *visit, const PrivateCheck *data);
 GBytes *private_problem_html(const Visit *visit, const char *headline, const char *text);
 

@@ -275,14 +275,18 @@ static ServiceState state_of_all(const Overview *overview) {
         return overview->state == CHECK_DOWN ? SERVICE_MAINTENANCE : SERVICE_UP;
 }
 
-GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const PrivateReports *reports) {
-        _cleanup_(overview_freep) Overview *overview = overview_of(list);
+GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const Overview *summary,
+                const PrivateReports *reports) {
+        _cleanup_(overview_freep) Overview *of_rows = summary ? NULL : overview_of(list);
+        const Overview *overview = summary ?: of_rows;
         g_autofree char *rest = overview_after_headline(overview);
         _cleanup_(survey_done) Survey survey;
         Writer out;
 
         survey_init(&survey, visit, list);
         survey.reports = reports;
+        if (summary)
+                survey.n_checks = (unsigned) summary->n_checks;
         out = private_begin(visit, state_of_all(overview), overview->title);
         private_paragraph(&out, "reason", rest);
         private_end_hero(&out, list->node, list->at);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "http/private.h"
+#include "client/summary.h"
 
 #include <errno.h>
 #include <string.h>
@@ -32,9 +33,10 @@ typedef struct Reading {
 struct PrivateView {
         ClientLoop *loop;
 
-        GQueue for_list;        /* of Request */
-        usec_t list_began_usec; /* 0: no reading runs */
-        usec_t list_expiry_usec;
+        GQueue for_list;         /* of Request */
+        usec_t list_began_usec;  /* 0: no reading runs */
+        bool reads_tag;          /* the running reading may serve only one visitor */
+        usec_t list_expiry_usec; /* of the copy of all checks */
         PrivateReports *reports;
         GQueue for_bars;
         unsigned bars_timer;
@@ -53,15 +55,17 @@ static bool is_for_check(const Request *request) {
         return g_str_has_prefix(request_path(request), PRIVATE_CHECK_PREFIX);
 }
 
+static bool can_be_name(const char *text) {
+        return text_is_set(text) && strlen(text) <= NAME_MAX_BYTES && g_utf8_validate(text, -1, NULL) &&
+               !text_has_control(text, "") && !noncharacter_find(text, strlen(text));
+}
+
 /* NULL: no check can have such an ID or name. */
 static char *wanted_check(const Request *request) {
         g_autofree char *text = g_uri_unescape_string(request_path(request) + strlen(PRIVATE_CHECK_PREFIX),
                         /* illegal_characters= */ NULL);
 
-        if (!text || !*text || strlen(text) > NAME_MAX_BYTES || !g_utf8_validate(text, -1, NULL) ||
-                        text_has_control(text, "") || noncharacter_find(text, strlen(text)))
-                return NULL;
-        return TAKE_PTR(text);
+        return can_be_name(text) ? TAKE_PTR(text) : NULL;
 }
 
 /* A proxy may have decoded the slashes in a name, so the path does not tell how deep the document is. */
@@ -123,7 +127,7 @@ static ClusterReading list_of(const Client *client) {
                 .node = client_node(client),
                 .peers = client_peers(client),
                 .alerts = client_alerts(client),
-                .checks = client_checks(client),
+                .checks = client_tagged_checks(client) ?: client_checks(client),
         };
 }
 
@@ -131,11 +135,12 @@ static void respond_list(PrivateView *view, Request *request) {
         const Client *client = client_loop_client(view->loop);
         const Visit visit = visit_of(request);
         const ClusterReading list = list_of(client);
+        const Overview *summary = client_tagged_checks(client) ? client_summary(client) : NULL;
 
         if (client_problem(client))
                 respond_unknown(request, client_problem(client));
         else
-                respond(request, SOUP_STATUS_OK, private_list_html(&visit, &list, view->reports));
+                respond(request, SOUP_STATUS_OK, private_list_html(&visit, &list, summary, view->reports));
 }
 
 /* Asks for those that are missing. */
@@ -177,27 +182,37 @@ static void respond_with_bars(PrivateView *view, Request *request) {
 }
 
 void private_view_refreshed(PrivateView *view) {
+        const Client *client = client_loop_client(view->loop);
         const usec_t now = now_usec();
 
-        if (view->list_began_usec > 0)
+        if (view->list_began_usec > 0 && !client_tagged_checks(client))
                 view->list_expiry_usec = now + CLAMP((now - view->list_began_usec) * SHARED_FACTOR,
                                                                SHARED_USEC, SHARED_MAX_USEC);
-        if (client_problem(client_loop_client(view->loop)))
+        if (client_problem(client))
                 view->list_expiry_usec = view->reading.expiry_usec = 0;
         view->list_began_usec = 0;
         while (view->for_list.head)
                 respond_with_bars(view, view->for_list.head->data);
 }
 
+/* A single visitor of a tag needs only its checks. Several visitors share a reading of all checks. */
 static void serve_list(PrivateView *view, Request *request) {
+        Client *client = client_loop_client(view->loop);
+        const char *tag = request_parameter(request, "tag");
+        const bool is_alone = view->list_began_usec == 0 && !view->for_bars.head;
+
         if (now_usec() < view->list_expiry_usec)
                 return respond_with_bars(view, request);
 
         request_wait(request, &view->for_list);
-        if (view->list_began_usec > 0)
+        if (view->list_began_usec > 0 && !view->reads_tag)
                 return;
         view->list_began_usec = now_usec();
-        client_refresh(client_loop_client(view->loop));
+        view->reads_tag = is_alone && can_be_name(tag);
+        if (view->reads_tag)
+                client_refresh_tag(client, tag);
+        else
+                client_refresh(client);
         client_loop_wake(view->loop);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "bus/lists.h"
+#include "api/tag-filter.h"
 
 #include "api/answer.h"
 #include "api/form-fields.h"
@@ -12,6 +13,7 @@
 #include "bus/message-size.h"
 #include "bus/objects.h"
 #include "bus/query.h"
+#include "bus/recent-errors.h"
 #include "bus/results.h"
 #include "bus/summary.h"
 #include "cluster/id-prefix.h"
@@ -19,6 +21,7 @@
 #include "cluster/token-reach.h"
 #include "config/preset.h"
 #include "model/node-check.h"
+#include "model/tags.h"
 #include "wire/codec.h"
 
 #define FOUND_MAX 10 /* rows of FindChecks */
@@ -32,45 +35,66 @@ static int new_list(const Request *request, sd_bus_message **ret) {
         return r < 0 ? r : sd_bus_message_open_container(*ret, 'a', "a{sv}");
 }
 
-static GPtrArray *show_rows(Bus *bus, RecordKind record_kind, uint64_t offset, uint64_t limit) {
-        const GPtrArray *list = snapshot_list(bus->snapshot, record_kind);
+static GPtrArray *show_rows(Bus *bus, RecordKind record_kind) {
         const ShownKind *kind = shown_kind(record_kind);
         GPtrArray *rows = object_list_new(kind->type);
 
-        for (uint64_t i = offset; i < list->len && i - offset < limit; i++)
-                g_ptr_array_add(rows, kind->show(bus, g_ptr_array_index(list, i)));
+        FOREACH (const void, object, snapshot_list(bus->snapshot, record_kind))
+                g_ptr_array_add(rows, kind->show(bus, object));
         return rows;
 }
 
-static Answer *make_peers(Bus *bus, uint64_t offset, uint64_t limit) {
+static Answer *make_peers(Bus *bus, const ListRange *range) {
         Answer *results = answer_new();
 
-        results->peers = show_rows(bus, RECORD_PEER, /* offset= */ 0, UINT64_MAX);
+        results->peers = show_rows(bus, RECORD_PEER);
         return results;
 }
 
-static Answer *make_checks(Bus *bus, uint64_t offset, uint64_t limit) {
+static Answer *make_checks(Bus *bus, const ListRange *range) {
+        const uint64_t limit = MIN(range->limit ?: BUS_LIST_MAX, BUS_LIST_MAX);
         Answer *results = answer_new();
 
-        results->checks = show_rows(bus, RECORD_CHECK, offset, MIN(limit ?: BUS_LIST_MAX, BUS_LIST_MAX));
-        results->total = snapshot_list(bus->snapshot, RECORD_CHECK)->len;
+        results->checks = object_list_new(&check_info_type);
+        FOREACH (const Check, check, snapshot_list(bus->snapshot, RECORD_CHECK)) {
+                if (range->tags && !tags_select(range->tags, check->tags))
+                        continue;
+                if (results->total >= range->offset && results->checks->len < limit)
+                        g_ptr_array_add(results->checks, show_check(bus, check));
+                results->total++;
+        }
         return results;
 }
 
-static Answer *make_alerts(Bus *bus, uint64_t offset, uint64_t limit) {
+static Answer *make_alerts(Bus *bus, const ListRange *range) {
         Answer *results = answer_new();
 
-        results->alerts = show_rows(bus, RECORD_ALERT, /* offset= */ 0, UINT64_MAX);
+        results->alerts = show_rows(bus, RECORD_ALERT);
         return results;
 }
 
 int list_peers(const Request *request, sd_bus_error *reterr) {
-        results_send_objects(request, make_peers);
+        results_send_objects(request, make_peers, /* tags= */ NULL);
         return 0;
 }
 
 int list_checks(const Request *request, sd_bus_error *reterr) {
-        results_send_objects(request, make_checks);
+        results_send_objects(request, make_checks, /* tags= */ NULL);
+        return 0;
+}
+
+int list_tagged_checks(const Request *request, sd_bus_error *reterr) {
+        _cleanup_(tag_filter_freep) TagFilter *filter = NULL;
+        int r;
+
+        r = bus_decode(request->connection->bus, &tag_filter_type, request->dictionary->str,
+                        (void **) &filter, reterr);
+        if (r < 0)
+                return r;
+        if (!filter->tags || !*filter->tags)
+                return bus_error_setf(reterr, BUS_ERROR_INVALID, "The filter needs at least one tag.");
+
+        results_send_objects(request, make_checks, filter->tags);
         return 0;
 }
 
@@ -149,7 +173,7 @@ int find_path(const Request *request, const ObjectType *type, sd_bus_error *rete
 }
 
 int list_alerts(const Request *request, sd_bus_error *reterr) {
-        results_send_objects(request, make_alerts);
+        results_send_objects(request, make_alerts, /* tags= */ NULL);
         return 0;
 }
 
@@ -198,7 +222,7 @@ int list_tokens(const Request *request, sd_bus_error *reterr) {
         return 0;
 }
 
-static Answer *make_windows(Bus *bus, uint64_t offset, uint64_t limit) {
+static Answer *make_windows(Bus *bus, const ListRange *range) {
         Answer *results = answer_new();
 
         results->windows = periods_list(manager_value(bus->manager), manager_time(bus->manager));
@@ -206,7 +230,7 @@ static Answer *make_windows(Bus *bus, uint64_t offset, uint64_t limit) {
 }
 
 int list_windows(const Request *request, sd_bus_error *reterr) {
-        results_send_objects(request, make_windows);
+        results_send_objects(request, make_windows, /* tags= */ NULL);
         return 0;
 }
 

@@ -569,6 +569,7 @@ static const Verb verbs[] = {
         { "AddNodeByToken", add_node_by_token },
         { "ListPeers", list_peers },
         { "ListChecks", list_checks },
+        { "ListTaggedChecks", list_tagged_checks },
         { "FindChecks", find_checks },
         { "ReadJson", read_json },
         { "QueryChecks", query_checks },

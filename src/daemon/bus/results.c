@@ -18,7 +18,7 @@ typedef struct Results {
         Answer *answer; /* NULL until make() has run */
         results_make_t *make;
         Bus *bus;
-        uint64_t offset, limit;
+        ListRange range;
         GString *json; /* for ReadJson(): the text so far */
 
         /* the position */
@@ -32,6 +32,7 @@ static void results_free(void *state) {
         Results *results = state;
 
         (void) answer_free(results->answer);
+        g_strfreev(results->range.tags);
         if (results->json)
                 (void) g_string_free(results->json, /* free_segment= */ TRUE);
         g_free(results);
@@ -147,7 +148,7 @@ static int append_next(void *state, sd_bus_message *reply, size_t *size) {
         int r;
 
         if (!results->answer)
-                results->answer = results->make(results->bus, results->offset, results->limit);
+                results->answer = results->make(results->bus, &results->range);
         if (!results->result) {
                 if (!argument_next(&results->names, &next))
                         return results->json ? finish_json(results->json, reply) : 0;
@@ -181,7 +182,7 @@ void results_send(Connection *connection, sd_bus_message *call, const Method *me
         start(connection, call, &kind, &results);
 }
 
-void results_send_objects(const Request *request, results_make_t *make) {
+void results_send_objects(const Request *request, results_make_t *make, char *const *tags) {
         static const ReplyKind kind = {
                 .append = append_next,
                 .free = results_free,
@@ -192,8 +193,9 @@ void results_send_objects(const Request *request, results_make_t *make) {
         const Results results = {
                 .make = make,
                 .bus = request->connection->bus,
-                .offset = request->offset,
-                .limit = request->limit,
+                .range = { .offset = request->offset,
+                                .limit = request->limit,
+                                .tags = g_strdupv((char **) tags) },
                 .names = request->method->results,
         };
 

@@ -11,6 +11,11 @@
 void results_send(Connection *connection, sd_bus_message *call, const Method *method,
                 Answer *results_consumed);
 
+typedef struct ListRange {
+        uint64_t offset, limit;
+        char **tags; /* NULL: the request has no filter */
+} ListRange;
+
 /* For objects that have signals. make() is called when the reply begins, with the request's arguments. */
-typedef Answer *results_make_t(Bus *bus, uint64_t offset, uint64_t limit);
-void results_send_objects(const Request *request, results_make_t *make);
+typedef Answer *results_make_t(Bus *bus, const ListRange *range);
+void results_send_objects(const Request *request, results_make_t *make, char *const *tags);

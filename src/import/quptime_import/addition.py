@@ -6,6 +6,7 @@ names is taken in the meantime."""
 
 import collections
 import itertools
+import json
 import pathlib
 import secrets
 import uuid
@@ -26,12 +27,25 @@ JOBS_TAG = "import:job"
 TOKEN_BYTES = 16
 
 
+def flags_as_text(entry: Entry) -> Entry:
+    return {key: json.dumps(value) if isinstance(value, bool) else value for key, value in entry.items()}
+
+
 class Existing:
     """What the cluster has, from the output of "quctl config show". Each value is a text."""
 
-    def __init__(self, text: str, path: pathlib.Path) -> None:
-        self.text = text
-        self.document = files.top_mapping(files.parse_yaml(text, path), path, "peers", "quptime")
+    def __init__(self, document: Entry, text: str = "") -> None:
+        self.document = document
+        self.text = text  # the YAML
+
+    @classmethod
+    def of_yaml(cls, text: str, path: pathlib.Path) -> "Existing":
+        return cls(files.top_mapping(files.parse_yaml(text, path), path, "peers", "quptime"), text)
+
+    @classmethod
+    def of_json(cls, text: str) -> "Existing":
+        """With thousands of checks, this is several times as fast."""
+        return cls(json.loads(text, parse_int=str, parse_float=str, object_hook=flags_as_text))
 
     def entries(self, *kinds: str) -> list[Entry]:
         return [entry for kind in kinds for entry in self.document.get(kind) or []]

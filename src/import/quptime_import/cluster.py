@@ -29,7 +29,11 @@ def quctl(*arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
 
 
 def read() -> Existing:
-    return Existing(quctl("config", "show").stdout, pathlib.Path("cluster.yaml"))
+    return Existing.of_json(quctl("--json=short", "config", "show").stdout)
+
+
+def read_to_edit() -> Existing:
+    return Existing.of_yaml(quctl("config", "show").stdout, pathlib.Path("cluster.yaml"))
 
 
 def print_jobs(jobs: list[dict[str, str]]) -> None:

@@ -114,10 +114,10 @@ def run(arguments: argparse.Namespace) -> None:
         existing = cluster.read()
         cluster.add(plan_of(convert(arguments, existing), existing), arguments.dry_run, source_of(arguments))
     elif arguments.attach:
-        existing = cluster.read()
+        existing = cluster.read_to_edit()
         cluster.attach(arguments.attach, convert(arguments, existing), existing, arguments.dry_run)
     elif arguments.json_plan:
-        existing = addition.Existing(files.read_text(arguments.json_plan), arguments.json_plan)
+        existing = addition.Existing.of_yaml(files.read_text(arguments.json_plan), arguments.json_plan)
         print(json.dumps(dataclasses.asdict(plan_of(convert(arguments, existing), existing))))
     else:
         write_file(arguments)

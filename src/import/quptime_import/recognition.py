@@ -128,11 +128,15 @@ class Pairing:
 
 def recognize(monitors: list[Entry], checks: list[Entry]) -> dict[int, Entry]:
     """From the id() of a monitor to its existing check."""
+    # probe_of() is slow, and most checks of a large cluster have nothing to do with the file.
+    names = {monitor["name"] for monitor in monitors}
+    targets = {target_of(monitor) for monitor in monitors}
+
     def name_and_probe(entry: Entry) -> Hashable:
-        return entry["name"], probe_of(entry)
+        return (entry["name"], probe_of(entry)) if entry["name"] in names else None
 
     def probe_with_target(entry: Entry) -> Hashable:
-        return probe_of(entry) if entry.get("target") else None
+        return probe_of(entry) if entry.get("target") and target_of(entry) in targets else None
 
     pairing = Pairing(monitors, [check for check in checks if "name" in check and "type" in check])
     pairing.pair(name_and_probe, name_and_probe)

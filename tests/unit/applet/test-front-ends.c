@@ -207,7 +207,8 @@ static void assert_private_view(const Situation *situation, const ClusterReading
         static const char *const classes[] = {
                 [CHECK_UNKNOWN] = "blind", [CHECK_UP] = "up", [CHECK_DOWN] = "down"
         };
-        g_autoptr(GBytes) bytes = private_list_html(&(Visit){ .root = "./" }, reading, /* reports= */ NULL);
+        g_autoptr(GBytes) bytes = private_list_html(
+                        &(Visit){ .root = "./" }, reading, /* summary= */ NULL, /* reports= */ NULL);
         g_autofree char *html = g_strndup(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes));
 
         assert_shows(situation, after(html, "<h1>"));

@@ -66,7 +66,7 @@ static const char *render(World *world, Visit visit) {
         g_autoptr(GBytes) bytes = NULL;
 
         visit.root = "./";
-        bytes = private_list_html(&visit, &list, /* reports= */ NULL);
+        bytes = private_list_html(&visit, &list, /* summary= */ NULL, /* reports= */ NULL);
         g_free(world->html);
         world->html = g_strndup(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes));
         return world->html;
