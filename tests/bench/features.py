@@ -11,6 +11,7 @@ Ten further checks have both tags and are down. They share an incident of a serv
 import argparse
 import contextlib
 import json
+import shlex
 import subprocess
 import sys
 import time
@@ -80,7 +81,7 @@ class Site:
 
 def quctl(line: str, status: int = 0) -> Step:
     def run(site: Site) -> None:
-        done = site.node.quctl(*line.format(site=site).split(), check=False)
+        done = site.node.quctl(*shlex.split(line.format(site=site)), check=False)
         assert done.returncode == status, done
     return run
 
@@ -135,13 +136,14 @@ SAME_RESULT: dict[str, Step] = {
     "`check add --login-url`": quctl("check add http orders {site.url} --login-url={site.url} --login-data=a=b "
                                      "--login-token=token --interval=24h"),
     "`check remove` of two": quctl("check remove rpc orders"),
-    "`check add --via --proxy`": quctl("check add tcp printer 192.168.1.9:9100 --via=fleet-0 --interval=24h "
-                                       "--proxy=socks5://127.0.0.1:1 --disabled"),
+    "`check add --via --proxy`": quctl("check add tcp printer 127.0.0.1:9100 --via=fleet-0 --interval=24h "
+                                       "--proxy=socks5://127.0.0.1:1"),
     "`check show` behind a line": quctl("check show printer"),
     "`check remove` behind a line": quctl("check remove printer"),
-    "`alert add --customer`": quctl("alert add webhook client --url={site.url} --tags=shop+prod --customer --disabled"),
+    "`alert add --customer`": quctl("alert add webhook client --url={site.url} --tags=shop+prod --customer"),
     "`alert remove` of a customer": quctl("alert remove client --yes"),
-    "`alert add --turn`": quctl("alert add webhook duty --url={site.url} --tags=shop+prod --turn=1/2 --disabled"),
+    "`alert add --turn`": quctl("alert add webhook duty --url={site.url} --tags=shop+prod --turn=1/2 "
+                                "--hours='09:00 UTC' --hours-for=8h"),
     "`alert remove` of a turn": quctl("alert remove duty --yes"),
     "API: status": call("GET", "status"),
     "API: wait": call("POST", "wait", {"checks": ["fleet-0"]}),
