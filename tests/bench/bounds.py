@@ -144,7 +144,7 @@ BOUNDS: dict[str, dict[str, float]] = {
     "features": {  # with 200 times as many checks
         "same result against 50 checks": 3.5,
         "list of a tag against 50 checks": 2,
-        "private view of a tag against 50 checks": 5,
+        "private view of a tag against 50 checks": 12,  # its headline is about all checks
         "import against 50 checks": 3.5,
         "all checks against 50 checks": 70,
     },

@@ -140,11 +140,6 @@ SAME_RESULT: dict[str, Step] = {
                                        "--proxy=socks5://127.0.0.1:1"),
     "`check show` behind a line": quctl("check show printer"),
     "`check remove` behind a line": quctl("check remove printer"),
-    "`alert add --customer`": quctl("alert add webhook client --url={site.url} --tags=shop+prod --customer"),
-    "`alert remove` of a customer": quctl("alert remove client --yes"),
-    "`alert add --turn`": quctl("alert add webhook duty --url={site.url} --tags=shop+prod --turn=1/2 "
-                                "--hours='09:00 UTC' --hours-for=8h"),
-    "`alert remove` of a turn": quctl("alert remove duty --yes"),
     "API: status": call("GET", "status"),
     "API: wait": call("POST", "wait", {"checks": ["fleet-0"]}),
     "API: acknowledge": call("POST", "acknowledge", {"tags": ["shop+prod"]}),
@@ -161,11 +156,16 @@ OF_TAG: dict[str, Step] = {
     "`status --tags --json`": quctl("--json=short status --tags=shop+prod", status=6),
     "`check list --tags`": quctl("check list --tags=shop+prod"),
 }
-# These read or list every check.
+# These read or list every check. The change of an alert looks for checks that are left without one.
 ALL_CHECKS: dict[str, Step] = {
     "`history --timeline`": quctl("history --timeline"),
     "`check private`": quctl("check private"),
     "`/metrics`": visit("{site.metrics}"),
+    "`alert add --customer`": quctl("alert add webhook client --url={site.url} --tags=shop+prod --customer"),
+    "`alert remove` of a customer": quctl("alert remove client --yes"),
+    "`alert add --turn`": quctl("alert add webhook duty --url={site.url} --tags=shop+prod --turn=1/2 "
+                                "--hours='09:00 UTC' --hours-for=8h"),
+    "`alert remove` of a turn": quctl("alert remove duty --yes"),
 }
 FIGURES: dict[str, dict[str, Step]] = {
     "same result": SAME_RESULT,
