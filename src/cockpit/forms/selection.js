@@ -125,9 +125,11 @@ export async function changeInterval(checks, changeSelected) {
 /** @param {Check[]} checks @param {ChangeSelected} changeSelected */
 export async function removeChecks(checks, changeSelected) {
     async function read() {
+        const present = new Set((await readNames((await readProperties()).ConfigVersion)).map(({ id }) => id));
+        const left = checks.filter(({ id }) => present.has(id)); // a colleague may have removed some
         const [headlines, effects] = await Promise.all([
-            readHeadlinesOfChecks("configure", "RemoveCheck", checks),
-            readRemovalEffects("configure", "RemoveCheck", checks.map(({ id }) => id)),
+            readHeadlinesOfChecks("configure", "RemoveCheck", left),
+            left.length > 0 && readRemovalEffects("configure", "RemoveCheck", left.map(({ id }) => id)),
         ]);
         return [effects, headlinesBlock(headlines)];
     }
