@@ -173,7 +173,7 @@ NODES = [
     ok("node list", r"(?s)node +{bravo_name}\n.*NODES\n +NODE_ID +NAME +ADVERTISE +LIVE +LAST_SEEN\n.*\* +{bravo_id}.*\(\* = this node\)\n",
        at="bravo"),
     ok("--json=short node list", keys=["node_id", "name", "advertise", "live", "last_seen", "fingerprint", "self", "joining",
-                                       "problem", "remedy"]),
+                                       "problem", "remedy", "revision"]),
     no(USAGE, "node add", "Too few arguments. Usage: quctl node add HOST:PORT"),
     no(REFUSED, "node add non:sense", "host:port"),
     no(REFUSED, "node add 127.0.0.1:1", "127.0.0.1:1"),
