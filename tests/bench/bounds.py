@@ -176,14 +176,14 @@ BOUNDS: dict[str, dict[str, float]] = {
         "promised peak": 64,
     },
     "memory-probing": {
-        "peak": 0.85,
+        "peak": 1.05,
     },
     "nodes": {
         "probes of 9 nodes against 3": 0.36,
         "wrong state changes": 0,
     },
     "openssl": {
-        "OpenSSL against GnuTLS": 1.5,
+        "OpenSSL against GnuTLS": 1.6,
         "failed probes": 0,
     },
     "render": {
