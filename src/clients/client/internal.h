@@ -65,8 +65,7 @@ int version_wait(Client *client, Pending *question, ClientError *reterr);
 int properties_request(const Client *client, const char *member, sd_bus_message **ret);
 /* Reads an a{sv} of properties into the fields that have their names; the others stay. */
 int properties_read(sd_bus_message *m, const ObjectType *type, void *object);
-/* The call for a page of checks. tags: NULL for all checks. The caller frees the arguments. */
-const Method *page_method(char *const *tags);
+/* Of ListTaggedChecks, or of ListChecks if tags is NULL. The caller frees the result. */
 char *page_arguments(char *const *tags, unsigned offset, unsigned limit);
 
 /* ---- live.c ---- */

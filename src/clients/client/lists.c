@@ -132,7 +132,7 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {
 
 /* ---- lists ---- */
 
-const Method *page_method(char *const *tags) {
+static const Method *page_method(char *const *tags) {
         return method_find(tags ? "ListTaggedChecks" : "ListChecks");
 }
 
@@ -141,7 +141,8 @@ char *page_arguments(char *const *tags, unsigned offset, unsigned limit) {
 
         g_string_printf(json, "{\"offset\":%u,\"limit\":%u", offset, limit);
         if (tags)
-                codec_encode(&tag_filter_type, &(TagFilter){ .tags = (char **) tags }, g_string_append(json, ",\"filter\":"));
+                codec_encode(&tag_filter_type, &(TagFilter){ .tags = (char **) tags },
+                                g_string_append(json, ",\"filter\":"));
         return g_string_free(g_string_append_c(json, '}'), /* free_segment= */ FALSE);
 }
 

@@ -71,7 +71,7 @@ struct Live {
         bool has_excerpt; /* in `checks` */
         char *tag; /* the next or running reading takes only its checks; NULL: all */
         GPtrArray *tagged; /* of CheckInfo, from the last reading; NULL: that took all checks */
-        bool owes_all_checks; /* somebody waits for them, so no reading may take only a tag */
+        bool needs_all_checks; /* client_refresh() was called, so no reading may take only a tag */
         usec_t read_at;
         char *problem;
 
@@ -400,7 +400,7 @@ static void publish_fresh(Live *live) {
         live->checks = live->fresh;
         live->fresh = (Checks){};
         live->has_excerpt = live->step == READ_EXCERPT;
-        live->owes_all_checks = false;
+        live->needs_all_checks = false;
         g_clear_pointer(&live->tagged, g_ptr_array_unref);
 }
 
@@ -845,12 +845,12 @@ static void refresh(Live *live, const char *tag) {
 }
 
 void client_refresh(Client *client) {
-        client->live->owes_all_checks = true;
+        client->live->needs_all_checks = true;
         refresh(client->live, /* tag= */ NULL);
 }
 
 void client_refresh_tag(Client *client, const char *tag) {
-        const bool reads_all_anyway = client->live->owes_all_checks || client->live->reading;
+        const bool reads_all_anyway = client->live->needs_all_checks || client->live->reading;
 
         refresh(client->live, reads_all_anyway ? NULL : tag);
 }

@@ -25,6 +25,9 @@ const TIMES = ["interval", "timeout"];
 /** @param {string} field @param {string} text */
 const refusal = (field, text) => Object.assign(new Error(text), { field });
 
+/** The live copy may not have a colleague's last change yet. */
+const readLatestNames = async () => readNames((await readProperties()).ConfigVersion);
+
 /** @param {Check[]} checks */
 function ownersBlock(checks) {
     const owned = checks.filter(check => check.owner);
@@ -41,7 +44,7 @@ async function selectionSubject(checks) {
     const revisions = {};
 
     async function read() {
-        for (const { id, revision } of await readNames((await readProperties()).ConfigVersion))
+        for (const { id, revision } of await readLatestNames())
             revisions[`check ${id}`] = { revision };
         return { ...revisions };
     }
@@ -125,7 +128,7 @@ export async function changeInterval(checks, changeSelected) {
 /** @param {Check[]} checks @param {ChangeSelected} changeSelected */
 export async function removeChecks(checks, changeSelected) {
     async function read() {
-        const present = new Set((await readNames((await readProperties()).ConfigVersion)).map(({ id }) => id));
+        const present = new Set((await readLatestNames()).map(({ id }) => id));
         const left = checks.filter(({ id }) => present.has(id)); // a colleague may have removed some
         const [headlines, effects] = await Promise.all([
             readHeadlinesOfChecks("configure", "RemoveCheck", left),

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The daemon names most advice as data: a field, or a remedy. This is for the rest, which arrives within a sentence for
-// a shell, also from the history and from older nodes. tests/lint/advice.py tries it on each text of the daemon.
+// a shell, such as a reason in the history. tests/cockpit/test_advice.py tries it on each text of the daemon.
 
 /** The advice that a reason can end with, and the same with the labels of the form. */
 const HINTS = [

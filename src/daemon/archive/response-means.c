@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "archive/response-means.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "archive/response-table.h"
@@ -165,6 +166,8 @@ static void ask_other_nodes(Inquiry *inquiry) {
 void response_means_answer(Archive *archive, Answer *part_consumed, GPtrArray *sums_consumed, Call *call) {
         const bool has_peers = local_count(archive_local(archive), RECORD_PEER) > 1;
         Inquiry *inquiry = g_new(Inquiry, 1);
+
+        assert(sums_consumed->len == list_length(part_consumed->report));
 
         *inquiry = (Inquiry){
                 .archive = archive, .call = call, .part = part_consumed, .sums = sums_consumed

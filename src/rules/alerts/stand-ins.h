@@ -5,7 +5,7 @@
  *
  * The alerts that apply to the most enabled checks stand in. For example, ops and sms apply to 40 checks,
  * and a team's alert applies to one shop. Then ops and sms get DOWN for the node, each after its own delay.
- * The team gets nothing. Customers' alerts and alerts that apply to no check never stand in. */
+ * The team is not notified. An alert of a customer, or one that applies to no check, is never chosen. */
 
 #include "cluster/value.h"
 #include "model/document.h"

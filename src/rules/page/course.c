@@ -123,7 +123,7 @@ static void follow(Standing *standing, Event *event) {
         event->is_known = event->kind == STEP_UP && !was_down && !was_left_down;
         if (event->kind == STEP_DOWN_AGAIN)
                 event->at = MAX(event->at, standing->noted_at);
-        if (event->kind == STEP_DOWN_AGAIN && was_left_down) /* nobody has seen it up */
+        if (event->kind == STEP_DOWN_AGAIN && was_left_down) /* no probe has found it up since */
                 event->kind = STEP_DOWN;
         if (event->kind != STEP_UP)
                 (void) g_hash_table_add(

@@ -69,8 +69,8 @@ static bool run_is_complete(const Run *run, usec_t fresh_from) {
         return run->n_passed >= run_needs(run) && run->passed_at >= fresh_from;
 }
 
-/* A run asks for no more probes than it needs. Otherwise good probes could complete it while a hanging one
- * has not failed yet. */
+/* Start only as many probes as the run still needs. Otherwise later good probes could complete the run
+ * while an earlier one hangs. */
 static bool run_wants_probe(const Run *run, usec_t fresh_from, usec_t now) {
         if (now < run->due || run_is_complete(run, fresh_from))
                 return false;
