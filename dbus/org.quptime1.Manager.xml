@@ -1210,7 +1210,7 @@
 
     <!--
       GetReport: Returns the availability, with one row for each check. The call reads this node's copy of the
-      history, and needs no quorum. See quptime-reports(7). All keys of the filter are optional:
+      history, and needs no quorum. See quptime-history(7). All keys of the filter are optional:
       - checks (as): IDs or names, also of removed checks; a name means each check that had it in the range, and
         the newest check that has it as its last name
       - tags (as): selects by the newest tags of a check; without checks and tags, all checks are selected

@@ -2,7 +2,8 @@
 """Keeps the links into the browser's manual of earlier releases working, such as bookmarks.
 
 released-places.txt has the IDs of those releases. If a section has moved to another page under the same heading, its
-old ID leads there. If the section is gone, its ID leads to the top of its page.
+old ID leads there. If the section is gone, its ID leads to the top of its page. A page that has become a section of
+another one is found by its title, which is its first ID.
 """
 
 import re
@@ -19,9 +20,10 @@ def released_places() -> list[str]:
 def with_released_places(manual: str, released: list[str]) -> str:
     present = set(re.findall(r'<\w+ id="([^"]+)"', manual))
     new = present - set(released)
-    for place in released:
+    for number, place in enumerate(released):
         if place not in present:
             page, _, anchor = place.partition("/")
+            anchor = anchor or "".join(released[number + 1:number + 2]).partition(f"{page}/")[2]
             moved = [one for one in new if anchor and one.endswith(f"/{anchor}") and "." not in one]  # "." is in man/
             target = moved[0] if len(moved) == 1 else page if page in present else "contents"
             manual = re.sub(rf'<\w+ id="{re.escape(target)}">', rf'\g<0><span id="{place}"></span>', manual, count=1)

@@ -80,7 +80,6 @@ foreach page, name : {
         'presets': 'quptime-presets',
         'probes': 'quptime-probes',
         'recovery': 'quptime-recovery',
-        'reports': 'quptime-reports',
         'servers': 'quptime-servers',
         'shell': 'quptime-shell',
         'single-sign-on': 'quptime-single-sign-on',
@@ -102,6 +101,9 @@ foreach page, name : {
                 install_dir: get_option('mandir') / 'man7',
         )
 endforeach
+
+# Released programs and manuals cite this name.
+install_symlink('quptime-reports.7', pointing_to: 'quptime-history.7', install_dir: get_option('mandir') / 'man7')
 
 # The manual for the browser. It is beside Cockpit's page, because slim images drop /usr/share/doc and /usr/share/man.
 # It has all manuals, also those of programs that this build omits. Without mandoc, it has only the pages of docs/.

@@ -15,7 +15,7 @@ from rooms import report, walk
 XML = os.path.join("dbus", "org.quptime1.Manager.xml")
 TABLE = os.path.join("src", "api", "methods.c")
 NAMES = os.path.join("src", "rules", "base", "names.h")
-PAGE = os.path.join("docs", "dbus.md")
+PAGE = os.path.join("docs", "development", "calls.md")
 
 
 def read(*parts):
@@ -67,7 +67,7 @@ def main():
             complaints.append(f"{XML}: {name} says that it is gated by {says}, and {TABLE} by {action or 'nothing'}")
     complaints += [f"{TABLE}: a token may call {name}, which manages nodes or trust" for name, row in rows_of(root)
                    if "METHOD_TOKEN" in row and re.search("BUS_ACTION_(PEERS|TRUST)", row)]
-    section = page.partition("## The calls behind quctl")[2].partition("\n## ")[0].partition("|---|")[2]
+    section = page.partition("|---|")[2]
     rows = re.findall(r"(?m)^\| `([^`]+)` \| (.+) \|$", section)
     shown = {verb for verb in verbs for words, _ in rows if f"{words} ".startswith(f"{verb} ")}
     complaints += [f"{PAGE}: the verb '{verb}' has no row" for verb in sorted(verbs - shown)]

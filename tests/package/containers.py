@@ -16,15 +16,17 @@ from test_http import get
 # The sections that have commands for Docker. A section with several blocks is listed once for each.
 SECTIONS = {
     "containers": ("Run a node", "The login", "Change the password", "Give the node its address", "Use the shell",
-                   "A proxy in a container", "A proxy in a container", "Close the private ports"),
-    "container-reference": ("A folder in place of the volume", "Turn the login off", "Import from Uptime Kuma",
+                   "Close the private ports"),
+    "container-reference": ("A folder in place of the volume", "Turn the login off",
                             "An address that is missing at boot", "Apply a mounted file", "Try three nodes"),
     "maintenance": ("In a script with Docker",),
+    "migrating": ("Import from Uptime Kuma",),
     "operations": ("Back up with Docker", "Back up with Docker", "Rehearse a restore", "Upgrade with Docker"),
     "recovery": ("Recover from a lost majority", "Restore a backup", "Restore a backup", "Reset a damaged node"),
     "servers": ("Watch the disks and services of a server",),
     "status-page": ("Publish the page as static files",),
     "troubleshooting": ("Troubleshooting", "You cannot log in", "The service does not start"),
+    "web": ("A proxy in a container", "A proxy in a container"),
 }
 SERVICES = ("quptime", "quptime-web", "quptime-cockpit")
 LOGIN_URL = "http://localhost:9904"

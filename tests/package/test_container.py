@@ -786,7 +786,7 @@ def test_a_secret_and_tls_through_caddy():
         wait_for_login()
 
         # For this name, Caddy makes its own certificate.
-        site = example("Add TLS").replace("admin.example.org", "admin.localhost")
+        site = example("Add TLS", "web").replace("admin.example.org", "admin.localhost")
         pathlib.Path("Caddyfile").write_text("{\nadmin off\nskip_install_trust\n}\n" + site)
         caddy = stack.enter_context(subprocess.Popen(["caddy", "run"], env=os.environ | {"HOME": os.getcwd()}))
         stack.callback(caddy.kill)

@@ -135,14 +135,14 @@ def assert_only_the_proxy_gets_in(neighbour: str) -> None:
 
 def start_behind_the_proxy() -> None:
     start_with_a_page()
-    OVERRIDE.write_text(example(PROXY))
+    OVERRIDE.write_text(example(PROXY, "web"))
     shell(commands(PROXY))
     wait_for_quorum()
     shell(local(commands(PROXY, 1)))
 
 
 def test_a_new_proxy() -> None:
-    _, project, sites = files_of("docs/containers.md", PROXY)
+    _, project, sites = files_of("docs/web.md", PROXY)
     with release():
         start_behind_the_proxy()
         start_caddy(project, sites)
@@ -155,7 +155,7 @@ def test_a_new_proxy() -> None:
 
 
 def test_a_proxy_that_already_serves_a_shop() -> None:
-    _, documented, sites = files_of("docs/containers.md", PROXY)
+    _, documented, sites = files_of("docs/web.md", PROXY)
     project, shop_site = yaml.safe_load(documented), "shop.example.org {\nreverse_proxy proxy-web-1:8080\n}\n"
     project["services"]["web"] = {"image": IMAGE, "init": True, "command": "python3 -m http.server -d /srv 8080"}
     before = project | {"networks": {}, "services": project["services"] | {

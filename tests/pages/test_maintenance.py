@@ -53,7 +53,6 @@ def test_maintenance():
                 (query,) = page.take(title)  # systemd/test_journal.py runs these
                 assert query.text.replace("website", "homepage") in (ROOT / "man/quptime-journal.7").read_text()
 
-        with Page("docs/reports.md") as page:
             node.quctl("check", "disable", "website")
             start = harness.wait_for("the end of the outage", ended_outage)
             assert "reinstated the outage of website" in run(outages, "Withdraw a false alarm")

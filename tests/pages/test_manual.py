@@ -141,6 +141,9 @@ def test_a_released_place_follows_its_section() -> None:
     printed = subprocess.run([sys.executable, "-B", "-c", program, page, "a", "a/moved", "a/old", "b/old", "gone"],
                              cwd=ROOT / "man", capture_output=True, text=True, check=True).stdout
     assert re.findall(r'id="(.+?)"', printed) == ["contents", "gone", "a", "a/old", "b", "b/moved", "a/moved", "b/old"]
+    printed = subprocess.run([sys.executable, "-B", "-c", program, page, "merged", "merged/moved"],
+                             cwd=ROOT / "man", capture_output=True, text=True, check=True).stdout
+    assert re.findall(r'id="(.+?)"', printed) == ["contents", "a", "b", "b/moved", "merged/moved", "merged", "b/old"]
 
 
 def test_a_manual_without_the_reference_says_so() -> None:

@@ -47,7 +47,7 @@ def test_no_page_assumes_the_folder_of_a_clone() -> None:
 
 
 def test_traefik_gets_the_routes_and_the_network_of_caddy() -> None:
-    override, _, sites = files_of("docs/containers.md", "A proxy in a container")
+    override, _, sites = files_of("docs/web.md", "A proxy in a container")
     labelled, = files_of("docs/container-reference.md", "Labels for Traefik")
     services = yaml.safe_load(labelled)["services"]
     routes = re.findall(r"(\S+) {\s*reverse_proxy quptime-(\w+):(\d+)", sites)
@@ -165,21 +165,16 @@ def title_of(preset):
             + (" Hides duplicates." if preset.get("repeat") == "merged" else ""))
 
 
-def row_of(name, field):
-    default = field.get("default")
-    need = "required" if default is None else "optional" if default == "" else f"default: {default}"
-    return f"| `--{name.replace('_', '-')}` | {field['help']} ({'secret, ' if field.get('secret') else ''}{need}) |"
-
-
-def test_the_options_of_each_service_are_those_of_its_preset():
+def test_each_service_has_a_section_and_its_options_in_the_help():
     services = (ROOT / "docs/channels.md").read_text().partition("\n## Built-in services\n")[2].partition("\n## ")[0]
     sections = dict(part.split("\n\n", 1) for part in services.split("\n### ")[1:])
     presets = {path.stem: yaml.safe_load(path.read_text()) for path in (ROOT / "src/presets").glob("*.yaml")}
     assert list(sections) == sorted(presets)
     for name, preset in presets.items():
-        title, *lines = sections[name].splitlines()
-        wanted = [title_of(preset), *(row_of(*field) for field in preset["fields"].items())]
-        assert [title, *(line for line in lines if line.startswith("| `"))] == wanted, "\n".join([name, *wanted])
+        assert sections[name].splitlines()[0] == title_of(preset), title_of(preset)
+        usage = "".join(subprocess.check_output([harness.QUCTL, "alert", "add", name, "-h"], text=True).split())
+        for key, field in preset["fields"].items():
+            assert f"--{key.replace('_', '-')}" in usage and field["help"].replace(" ", "") in usage, (name, key, usage)
 
 
 if __name__ == "__main__":

@@ -38,7 +38,7 @@ def plain(value):
 
 def rows():
     """(what follows quctl, the calls) in the page's order."""
-    table = section("The calls behind quctl").partition("|---|")[2]
+    table = (bed.ROOT / "docs/development/calls.md").read_text().partition("|---|")[2]
     for words, text in re.findall(r"(?m)^\| `([^`]+)` \| (.+) \|$", table):
         yield words, re.findall(r"`(busctl [^`]+)`", text)
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How the seconds of a check were spent, and the two percentages that follow (docs/reports.md). Percentages
+/* How the seconds of a check were spent, and the two percentages that follow (docs/history.md). Percentages
  * are rounded down in integers, so "100.000" means that not one second is missing. */
 
 #include <stdint.h>
