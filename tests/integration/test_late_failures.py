@@ -3,6 +3,7 @@
 
 import concurrent.futures
 import contextlib
+import random
 import socketserver
 import ssl
 import threading
@@ -61,6 +62,19 @@ def test_hanging_page_behind_nginx():
         site = f"https://localhost:{servers.port('site-tls')}"
         expect_votes(monitor, {("http", f"{site}/{name}", "--ca", servers.ca, "--timeout=3s"): vote
                                for name, (_, vote) in pages.items()})
+
+
+def test_whole_pages_of_many_sizes_pass():
+    """With a download buffer below the size of a frame, libcurl waits for the end of a page that it already has."""
+    sizes = range(5000, 125000, 3000)
+    with Servers() as servers, Monitor() as monitor:
+        servers.issue("good")
+        for size in sizes:
+            servers.write(f"{size}.html", f"<html>{random.Random(size).randbytes(size // 2).hex()}END</html>")
+        sites = {"plain": f"root {servers.dir};", "packed": f"root {servers.dir}; gzip on;"}
+        servers.nginx_http2("good", sites)
+        urls = [f"https://localhost:{servers.port(f'{site}-tls')}/{size}.html" for site in sites for size in sizes]
+        expect_votes(monitor, {("http", url, "--ca", servers.ca, "--body-match=END"): "ok" for url in urls})
 
 
 def test_rejected_client_certificate():

@@ -13,8 +13,6 @@
 
 /* One TLS record. libcurl allocates this buffer for each request over TLS, and would take 64 KiB. */
 #define UPLOAD_BUFFER_BYTES 16384L
-/* Each probe that waits for a silent target holds this buffer. libcurl would take 16 KiB. */
-#define DOWNLOAD_BUFFER_BYTES 4096L
 
 struct CurlLoop {
         sd_event *event;
@@ -250,7 +248,6 @@ void transfer_set_url(Transfer *transfer, const HttpUrl *url) {
 
         (void) curl_easy_setopt(easy, CURLOPT_CURLU, url->parsed);
         (void) curl_easy_setopt(easy, CURLOPT_UPLOAD_BUFFERSIZE, UPLOAD_BUFFER_BYTES);
-        (void) curl_easy_setopt(easy, CURLOPT_BUFFERSIZE, DOWNLOAD_BUFFER_BYTES);
         (void) curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
         (void) curl_easy_setopt(easy, CURLOPT_USERAGENT, "quptime/" QUPTIME_VERSION);
         (void) curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
