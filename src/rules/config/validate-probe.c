@@ -169,7 +169,8 @@ static Diagnostic *validate_first_login(const Check *check) {
         }
         if (has_other_login)
                 return REFUSE("login_url", "use only one of {login_url}, OAuth, {user}, {bearer} and a user "
-                                           "in the URL");
+                                           "in the URL; for basic authentication in front of the login, "
+                                           "put Authorization into {secret_headers}");
         if (!text_is_set(check->login_data))
                 return REFUSE("login_data", "missing; the login needs a body, as JSON or as a form");
         problem = login_url_problem("login_url", check->login_url, check->proxy);

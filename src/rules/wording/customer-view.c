@@ -11,7 +11,8 @@
 constexpr uint64_t INTERNAL_NOTES = NOTED(NOTED_ACKNOWLEDGED) | NOTED(NOTED_ACK_ENDED) |
                                     NOTED(NOTED_OPEN_NOTE) | NOTED(NOTED_CLOCKS_DISAGREE);
 
-/* An abstention names a node's trouble, a credential, or the path of another customer. */
+/* An abstention names a node's trouble, a credential, or the path of another customer. The circumstances of
+ * a failure are the provider's too, as in "status 500 (on alpha)". */
 GPtrArray *customer_view_reasons(const GPtrArray *reasons) {
         GPtrArray *shown = reasons_new();
 
@@ -20,9 +21,7 @@ GPtrArray *customer_view_reasons(const GPtrArray *reasons) {
 
                 if (reason->abstains)
                         continue;
-                plain.hint = nullptr;
-                if (reason->down > 0) /* "node alpha took the last beat, and is away" */
-                        plain.addition = nullptr;
+                plain.hint = plain.addition = nullptr;
                 g_ptr_array_add(shown, reason_copy(&plain));
         }
         return shown;

@@ -15,8 +15,8 @@
 /* Does nothing unless the alert is a customer's. Call it last, when the notification is complete. */
 void customer_view_apply(const Alert *alert, Notice *notice);
 
-/* Of Reason: copies of those that are about the target, without their advice. reasons may be nullptr. The
- * caller frees the list. */
+/* Of Reason: copies of those that are about the target, without their circumstances and advice. reasons
+ * may be nullptr. The caller frees the list. */
 [[nodiscard]] GPtrArray *customer_view_reasons(const GPtrArray *reasons);
 
 /* A check may move to another customer during an outage, with another name and target. So if the alert no

@@ -610,6 +610,17 @@ static void test_abstentions(void) {
         g_assert_cmpstr(text, ==, "no beat within 1h0m0s");
 }
 
+static void test_failure_of_one_host(void) {
+        g_autoptr(GPtrArray) all = nullptr;
+        g_autoptr(GPtrArray) shown = nullptr;
+        g_autofree char *text = nullptr;
+
+        (void) reasons_add(&all, &(Reason){ .text = (char *) "status 500", .addition = (char *) " (on a)" });
+        shown = customer_view_reasons(all);
+        text = reasons_to_phrase(shown);
+        g_assert_cmpstr(text, ==, "status 500");
+}
+
 /* Each message that was sent before still gets its end. */
 static void test_becomes_customer(void) {
         begin(3);
@@ -660,6 +671,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/customers/heartbeat", test_heartbeat);
         g_test_add_func("/core/customers/texts", test_texts);
         g_test_add_func("/core/customers/abstentions", test_abstentions);
+        g_test_add_func("/core/customers/failure-of-one-host", test_failure_of_one_host);
         g_test_add_func("/core/customers/becomes-customer", test_becomes_customer);
         g_test_add_func("/core/customers/third-outage", test_third_outage);
         g_test_add_func("/core/customers/end-behind-next-outage", test_end_behind_next_outage);
