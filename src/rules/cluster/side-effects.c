@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "cluster/side-effects.h"
+#include "cluster/each-host.h"
+#include "cluster/paths.h"
 
 #include <glib.h>
 #include <string.h>
@@ -557,6 +559,49 @@ static void compare_alert(Comparison *c, const Alert *old, const Alert *alert) {
         say_list(c, subject, "no longer applies to", removed);
 }
 
+static bool has_customer_by_tag(const Value *value, const Check *check) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = records[i]->object;
+
+                if (alert->customer && tags_select(alert->tags, check->tags))
+                        return true;
+        }
+        return false;
+}
+
+/* The file of a new customer is often a copy, and may still have the tag of another one. */
+static void compare_new_customer(Comparison *c, const Alert *alert) {
+        g_autoptr(GPtrArray) foreign = entries_new();
+        g_autofree char *subject = g_strconcat("alert ", alert->name, NULL);
+        size_t n;
+        Record *const *checks = value_slice(c->before, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Check *then = checks[i]->object;
+                const Check *now = tags_select(alert->tags, then->tags) ? successor(c, then) : NULL;
+
+                if (now && alert_applies(alert, now) && has_customer_by_tag(c->before, then))
+                        g_ptr_array_add(foreign, g_strdup(name_of(now)));
+        }
+        say_list(c, subject, "applies to checks that already have a customer:", foreign);
+}
+
+static void compare_new_customers(Comparison *c) {
+        RecordWalk walk;
+
+        record_walk_init(&walk, c->before, c->after, RECORD_ALERT);
+        while (record_walk_next(&walk)) {
+                const Alert *old = walk.old ? walk.old->object : NULL;
+                const Alert *alert = walk.new ? walk.new->object : NULL;
+
+                if (alert && alert->customer && !(old && old->customer))
+                        compare_new_customer(c, alert);
+        }
+}
+
 static void compare_alerts(Comparison *c) {
         size_t n;
         Record *const *records = value_slice(c->before, RECORD_ALERT, &n);
@@ -619,6 +664,21 @@ static void compare_paths(Comparison *c) {
                         g_ptr_array_add(exposed, g_strdup(name_of(changed->new)));
         say_list(c, "without the check of their line,", "a dead line now causes DOWN or CANNOT PROBE for",
                         exposed);
+}
+
+/* The port of a tunnel is on loopback, and only a check behind it says that it is a line. */
+static void compare_former_paths(Comparison *c) {
+        g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+        g_autoptr(GPtrArray) former = entries_new();
+
+        FOREACH (const Changed, changed, c->changed) {
+                const Check *old = changed->old ? check_path(c->before, changed->old) : NULL;
+                const Check *path = old ? successor(c, old) : NULL;
+
+                if (path && g_hash_table_add(seen, (void *) path) && check_is_of_each_host(c->after, path))
+                        g_ptr_array_add(former, g_strdup(name_of(path)));
+        }
+        say_list(c, "without a check behind its line,", "one dead tunnel now causes DOWN for", former);
 }
 
 static void compare_dependencies(Comparison *c) {
@@ -780,8 +840,10 @@ void side_effects_warn(const Value *before, const Value *after, GPtrArray *warni
         compare_pages(&c);
         compare_windows(&c);
         compare_alerts(&c);
+        compare_new_customers(&c);
         compare_dependencies(&c);
         compare_paths(&c);
+        compare_former_paths(&c);
         if (has_lost_a_target(&c))
                 second_checks_warn(before, after, warnings);
         compare_beats(&c);

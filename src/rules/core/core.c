@@ -164,6 +164,8 @@ static void configure(Core *core, const Value *value, Instant now) {
          * own. */
         if (core->reschedule_at == 0 && voters_may_differ(before, value))
                 core->reschedule_at = now.boottime + SCHEDULE_TICK_USEC;
+        if (core->peers_since == 0)
+                path_tests_note_return(core, now);
         if (adds_peer(before, value))
                 core->peers_since = now.boottime;
         core->value = value_ref((Value *) value);

@@ -11,7 +11,9 @@
 #include "cluster/paths.h"
 #include "cluster/secret-tries.h"
 #include "cluster/voters.h"
+#include "config/own-host.h"
 #include "core/state.h"
+#include "model/proxy.h"
 #include "verdict/line.h"
 
 constexpr usec_t LOOK_AGAIN_USEC = 2 * USEC_PER_SEC; /* at a target that must fail several times */
@@ -34,6 +36,7 @@ typedef struct PathWatch {
 struct PathTests {
         GHashTable *watches; /* ID of a path -> PathWatch */
         GPtrArray *busy;     /* the watches with a failure or a test */
+        usec_t back_at;      /* as in OwnEnd */
 };
 
 /* ---- lifecycle ---- */
@@ -142,6 +145,46 @@ static void release_overtaken(Core *core, Instant now, PathWatch *watch, const c
                 result_leave_untested(held->observation, watch->path->object);
                 release(core, now, watch, link);
         }
+}
+
+void path_tests_note_return(Core *core, Instant now) {
+        core->path_tests->back_at = now.boottime;
+}
+
+/* The office connects through the node's uplink. Another path may be the router that is this uplink, and its
+ * failure must count. */
+static bool is_tunnel(const Value *value, const Check *path) {
+        g_autoptr(GPtrArray) behind = checks_behind(value, path);
+
+        FOREACH (const Check, check, behind)
+                if (proxy_is_set(check->proxy))
+                        return true;
+        return names_own_host(path->target);
+}
+
+/* The first failure counts, but the test of the uplink ends before the second round can confirm it. */
+static void test_uplink(Core *core, Instant now, const Check *path, bool is_up, const Observation *result) {
+        const bool fails = result->result == OBSERVATION_FAILED;
+        const UplinkNeed need = !fails  ? UPLINK_NEEDED_LATER
+                                : is_up ? UPLINK_NEEDED_AT_ONCE
+                                        : UPLINK_NEEDED_NOW;
+
+        if (uplink_begin_test(core->uplink, core->value, path->id, need, now.boottime))
+                (void) core_emit(core, CORE_TEST_UPLINK);
+}
+
+void path_tests_judge_path(Core *core, Instant now, const Check *check, Observation *result) {
+        const CheckStatus *status = value_object(core->value, RECORD_STATUS, check->id);
+        const CheckState state = status ? status->state : CHECK_UNKNOWN;
+        OwnEnd own = { .now = now.boottime, .back_at = core->path_tests->back_at };
+
+        if (!check_is_path(core->value, check))
+                return;
+        if (value_n_voters(core->value) == 1 && is_tunnel(core->value, check)) {
+                own.lacks_uplink = uplink_lost_since(core->uplink, core->value) > 0;
+                test_uplink(core, now, check, state == CHECK_UP && !own.lacks_uplink, result);
+        }
+        line_state_judge_path(watch_of(core, check->id)->line, &own, state, result);
 }
 
 void path_tests_note_result(Core *core, Instant now, const Check *check, const Observation *observation) {

@@ -214,9 +214,10 @@ void probing_follow_states(Core *core, const Value *before, Instant now) {
 
 /* lost_since: of uplink_lost_since(), before the news */
 static void follow_uplink(Core *core, usec_t lost_since, Instant now) {
-        if (lost_since > 0 && uplink_lost_since(core->uplink, core->value) == 0)
-                notifier_set_offline(core->notifier, usec_sub(now.realtime, now.boottime - lost_since),
-                                now.realtime);
+        if (lost_since == 0 || uplink_lost_since(core->uplink, core->value) > 0)
+                return;
+        notifier_set_offline(core->notifier, usec_sub(now.realtime, now.boottime - lost_since), now.realtime);
+        path_tests_note_return(core, now);
 }
 
 static void note_uplink(Core *core, const Observation *observation, const CoordinatorNow *now) {
@@ -321,6 +322,7 @@ void core_probed(Core *core, Instant now, uint64_t number, Observation *observat
         observation->round = running->round;
         if (core_holds_result(core, number, observation))
                 return path_tests_hold(core, running, observation);
+        path_tests_judge_path(core, now, running->check->object, observation);
         path_tests_note_result(core, now, running->check->object, observation);
         running = find_running(core->probes, number, &place); /* other probes may have ended */
         end_probe(core, now, running, place, observation);

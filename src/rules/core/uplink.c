@@ -10,7 +10,7 @@ struct Uplink {
         GHashTable *reached; /* IDs of the checks whose last result came from a public address */
         usec_t worked_at;
         char *witness; /* ID of the check that has found it lost; NULL: it works */
-        char *tester;  /* ID of the beat check that has caused the last test; NULL: there was none */
+        char *tester;  /* ID of the check that has caused the last test; NULL: there was none */
         usec_t tested_at;
         bool is_test_needless; /* the last one only learned about the resolvers */
 };
@@ -76,6 +76,8 @@ void uplink_note_probe(Uplink *uplink, const Value *value, const Observation *ob
 static bool needs_test(const Uplink *uplink, const char *check_id, UplinkNeed need, usec_t now_usec) {
         const usec_t known_at = MAX(uplink->worked_at, uplink->is_test_needless ? 0 : uplink->tested_at);
 
+        if (need == UPLINK_NEEDED_AT_ONCE)
+                return true;
         if (!uplink->tester && uplink->worked_at == 0)
                 return need != UPLINK_UNNEEDED;
         if (known_at > 0 && now_usec < known_at + TEST_PAUSE_USEC)
@@ -95,7 +97,7 @@ bool uplink_begin_test(
         g_free(uplink->tester);
         uplink->tester = g_strdup(check_id);
         uplink->tested_at = now_usec;
-        uplink->is_test_needless = need != UPLINK_NEEDED_NOW && !is_lost;
+        uplink->is_test_needless = need < UPLINK_NEEDED_NOW && !is_lost;
         return true;
 }
 

@@ -17,11 +17,12 @@
 
 typedef struct Uplink Uplink;
 
-/* What a beat check has to do with the uplink. */
+/* What a beat check or a tunnel has to do with the uplink. */
 typedef enum UplinkNeed {
         UPLINK_UNNEEDED, /* its beats do not come over HTTP */
         UPLINK_NEEDED_LATER,
-        UPLINK_NEEDED_NOW, /* a beat is overdue, or a run has not ended */
+        UPLINK_NEEDED_NOW,     /* a beat is overdue, or a run has not ended */
+        UPLINK_NEEDED_AT_ONCE, /* a tunnel has just failed, so no earlier result counts */
 } UplinkNeed;
 
 Uplink *uplink_new(void);
@@ -29,7 +30,7 @@ Uplink *uplink_free(Uplink *uplink);
 
 /* Instants are CLOCK_BOOTTIME. */
 void uplink_note_probe(Uplink *uplink, const Value *value, const Observation *observation, usec_t now_usec);
-/* Call this at each vote on a beat check. Returns whether the node must test its uplink now. */
+/* Call this at each vote on such a check. Returns whether the node must test its uplink now. */
 bool uplink_begin_test(
                 Uplink *uplink, const Value *value, const char *check_id, UplinkNeed need, usec_t now_usec);
 void uplink_note_test(Uplink *uplink, bool is_dead, usec_t now_usec);

@@ -11,10 +11,12 @@ constexpr unsigned PROBES_KEPT = 40;
 constexpr unsigned FAILURES_PER_TROUBLE = 3;
 constexpr unsigned FAILURES_MAX = 20;
 constexpr unsigned SLOW_SHARE_OF_TIMEOUT = 10;
+constexpr usec_t RETURN_LOOK_USEC = 5 * USEC_PER_SEC;
 
 struct LineState {
         uint64_t troubles; /* one bit for each probe of the path; the lowest is the last */
         bool is_failing;
+        usec_t passed_at;
         GHashTable *failures; /* check ID -> how many in a row, each with a good test */
 };
 
@@ -79,6 +81,23 @@ static void abstain(Observation *result, const Reason *reason) {
         result->next_login = 0;
         g_clear_pointer(&result->excerpt, g_free);
         result->facts = server_facts_free(result->facts);
+}
+
+void line_state_judge_path(LineState *line, const OwnEnd *own, CheckState state, Observation *result) {
+        const bool may_return = line->passed_at < own->back_at && own->now < own->back_at + LINE_RETURN_USEC;
+
+        if (result->result == OBSERVATION_OK)
+                line->passed_at = own->now;
+        if (result->result != OBSERVATION_FAILED)
+                return;
+        if (own->lacks_uplink)
+                abstain(result, &(Reason){ .kind = REASON_NO_INTERNET });
+        else if (may_return && state == CHECK_UP) {
+                abstain(result, &(Reason){ .fault = FAULT_NODE,
+                                                .text = (char *) "this node was away, and the line has not "
+                                                                 "returned yet" });
+                result->look_again_usec = own->now + RETURN_LOOK_USEC;
+        }
 }
 
 void result_leave_untested(Observation *result, const Check *path) {

@@ -36,6 +36,25 @@ void line_state_note_probe(LineState *line, const Check *path, const Observation
 /* The target of a check behind the line has answered. */
 void line_state_forget_failures(LineState *line, const char *check_id);
 
+/* A line also breaks at the node's end, and the office then needs a moment to connect again:
+ *
+ *   12:00:00  the node has booted, or its uplink is back
+ *   12:00:04  the path fails, and the node abstains
+ *   12:00:11  the office connects, and the path passes. From now on, each failure counts
+ *   12:01:00  a path that has not passed yet fails */
+constexpr usec_t LINE_RETURN_USEC = USEC_PER_MINUTE;
+
+/* Both instants are CLOCK_BOOTTIME. */
+typedef struct OwnEnd {
+        usec_t now;
+        usec_t back_at;    /* the start of the daemon, or the return of the uplink */
+        bool lacks_uplink; /* and the line needs it */
+} OwnEnd;
+
+/* For each result of the path itself, before it is noted. Makes a failure an abstention if the node's end
+ * explains it. state: the committed one of the path */
+void line_state_judge_path(LineState *line, const OwnEnd *own, CheckState state, Observation *result);
+
 /* Whether a dead line can explain this result of a check behind it. */
 [[nodiscard]] bool result_needs_path_test(const Check *check, const Observation *result);
 /* Leaves such a result as it is, or makes it an abstention. test: it began after the result, and was noted.

@@ -5,6 +5,7 @@
 #include "cluster/beat-url.h"
 #include "cluster/side-effects.h"
 #include "config/diagnostic.h"
+#include "model/level.h"
 #include "planner.h"
 
 #define PLANNER(p, n)                                                                                       \
@@ -191,6 +192,23 @@ static void test_alerts(void) {
         assert_edit(&p, "name-1", "{'tags':[]}", "alert ops no longer applies to name-1");
 }
 
+static void test_copied_customer(void) {
+        PLANNER(p, 2);
+
+        fixture_put(&p.value, RECORD_LEVEL, cluster_level_copy(&(ClusterLevel){ LEVEL_2_1 }));
+        assert_edit(&p, "name-0", "{'tags':['acme']}", "");
+        assert_edit(&p, "name-1", "{'tags':['bolt']}", "");
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "alert", NULL,
+                                        "{'name':'acme','type':'command','command':'/bin/true',"
+                                        "'customer':true,'tags':['acme']}"),
+                        ==, "");
+        g_assert_cmpstr(said(&p, CHANGE_ADD, "alert", NULL,
+                                        "{'name':'bolt','type':'command','command':'/bin/true',"
+                                        "'customer':true,'tags':['acme','bolt']}"),
+                        ==, "alert bolt applies to checks that already have a customer: name-0");
+        g_assert_cmpstr(said(&p, CHANGE_EDIT, "alert", "bolt", "{'after':'5m'}"), ==, "");
+}
+
 static void test_limit(void) {
         PLANNER(p, PAGE_CHECKS_MAX + 1);
 
@@ -352,6 +370,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-effects/invalid-second-checks", test_invalid_second_checks);
         g_test_add_func("/side-effects/folded-without-a-group", test_folded_without_a_group);
         g_test_add_func("/side-effects/words-of-another-language", test_words_of_another_language);
+        g_test_add_func("/side-effects/copied-customer", test_copied_customer);
         g_test_add_func("/side-effects/limit", test_limit);
         g_test_add_func("/side-effects/most-badges", test_most_badges);
         g_test_add_func("/side-effects/windows", test_windows);

@@ -8,6 +8,7 @@
 constexpr usec_t STEP_USEC = 250 * USEC_PER_MSEC;       /* a probe ends this much late, at most */
 constexpr usec_t DATA_RETRY_USEC = 200 * USEC_PER_MSEC; /* both are those of Linux */
 constexpr usec_t CONNECT_RETRY_USEC = SEC;
+constexpr usec_t UPLINK_TEST_USEC = 3500 * USEC_PER_MSEC; /* the longest that the daemon takes */
 
 typedef struct OfficeProbe {
         Host *host;
@@ -20,6 +21,7 @@ typedef struct OfficeProbe {
 Office office;
 static GQueue probes; /* by their ends */
 static GRand *chance;
+static usec_t uplink_tested_at; /* when the test of the only node ends; 0: none runs */
 static usec_t stalled_until[3]; /* a tunnel delivers in order, so all its probes wait for a lost packet */
 
 /* TCP repeats a packet until that and its answer arrive, and doubles the pause each time. */
@@ -74,7 +76,7 @@ static void start_probe(Host *host, const CoreEffect *effect) {
 
         office.n_tests[node] += effect->probe.is_path_test;
         *probe = (OfficeProbe){ host, host->core, effect->number, .observation = observation_new() };
-        probe->observation->total = MIN(took, check_timeout(check));
+        probe->observation->total = times_out && office.refuses ? 0 : MIN(took, check_timeout(check));
         probe->ends = cluster.now + probe->observation->total;
         if ((times_out || is_dead) != check->invert) {
                 probe->observation->result = OBSERVATION_FAILED;
@@ -90,7 +92,9 @@ static bool intercept(Host *host, const CoreEffect *effect) {
                 office.n_recorded += effect->probe.observation->result == OBSERVATION_FAILED;
         if (effect->kind == CORE_PROBE)
                 start_probe(host, effect);
-        return effect->kind == CORE_PROBE;
+        if (effect->kind == CORE_TEST_UPLINK && uplink_tested_at == 0)
+                uplink_tested_at = cluster.now + (office.lacks_uplink ? UPLINK_TEST_USEC : office.delay);
+        return effect->kind == CORE_PROBE || effect->kind == CORE_TEST_UPLINK;
 }
 
 static void probe_free(void *p) {
@@ -105,6 +109,12 @@ static void forget_probes(Host *host) {
 }
 
 static void end_probes(void) {
+        if (uplink_tested_at > 0 && uplink_tested_at <= cluster.now) {
+                uplink_tested_at = 0;
+                if (cluster.hosts[0].core)
+                        core_uplink_tested(cluster.hosts[0].core, host_now(&cluster.hosts[0]),
+                                        office.lacks_uplink);
+        }
         while (probes.head && ((OfficeProbe *) probes.head->data)->ends <= cluster.now) {
                 OfficeProbe *probe = g_queue_pop_head(&probes);
 
@@ -140,6 +150,7 @@ char *office_play_for_mails(usec_t lasts) {
 void office_begin(unsigned n_nodes, uint32_t seed) {
         office = (Office){ .delay = 30 * USEC_PER_MSEC };
         chance = g_rand_new_with_seed(seed);
+        uplink_tested_at = 0;
         memset(stalled_until, 0, sizeof stalled_until);
         cluster_options = (ClusterOptions){ .intercept = intercept, .started = forget_probes };
         cluster_begin(n_nodes);

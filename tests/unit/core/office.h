@@ -15,6 +15,8 @@ typedef enum LineKind {
 typedef struct Office {
         LineKind kind;
         bool is_cut;
+        bool refuses;            /* a cut line fails at once, as a tunnel without its port does */
+        bool lacks_uplink;       /* what a test of the node's uplink finds */
         bool is_cut_from[3];     /* one node */
         double loss;             /* of the packets, in each direction */
         usec_t delay;            /* of a round trip */

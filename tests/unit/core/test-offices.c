@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "cluster/each-host.h"
+#include "cluster/side-effects.h"
+#include "config/diagnostic.h"
 #include "model/beat.h"
 #include "model/reason.h"
 #include "office.h"
@@ -57,6 +59,68 @@ static void test_dead_line(const void *n_nodes) {
         office_end();
 }
 
+static void reboot_all(unsigned n_nodes) {
+        for (unsigned i = 0; i < n_nodes; i++)
+                host_stop(i);
+        office.is_cut = office.refuses = true;
+        office_play(20 * SEC);
+        for (unsigned i = 0; i < n_nodes; i++)
+                host_start(i);
+}
+
+static void test_tunnel_returns_after_reboot(const void *n_nodes) {
+        begin(GPOINTER_TO_UINT(n_nodes));
+        reboot_all(GPOINTER_TO_UINT(n_nodes));
+        assert_office_mails(40 * SEC, "");
+        office.is_cut = false;
+        assert_office_mails(10 * SEC, "");
+        g_assert_true(is_observed("id-line"));
+        g_assert_cmpuint(n_transitions("id-line"), ==, 1);
+
+        office.is_cut = true; /* still within the first minute */
+        assert_done(cluster_change(CHANGE_EDIT, "check", "line", "{'interval':'1s','timeout':'1s'}"));
+        office_play(8 * SEC);
+        g_assert_cmpint(cluster_state("line"), ==, CHECK_DOWN);
+        office_end();
+}
+
+static void test_tunnel_stays_away_after_reboot(const void *n_nodes) {
+        begin(GPOINTER_TO_UINT(n_nodes));
+        reboot_all(GPOINTER_TO_UINT(n_nodes));
+        assert_office_mails(90 * SEC, "DOWN line");
+        office_end();
+}
+
+static void test_only_node_loses_uplink(const void *refuses) {
+        begin(1);
+        office.refuses = GPOINTER_TO_UINT(refuses);
+        office.is_cut = office.lacks_uplink = true;
+        assert_office_mails(6 * MINUTE, "");
+        g_assert_false(is_observed("id-line"));
+        office.lacks_uplink = false;
+        assert_office_mails(50 * SEC, "");
+        office.is_cut = false;
+        assert_office_mails(2 * MINUTE, "");
+        g_assert_true(is_observed("id-line"));
+        g_assert_cmpuint(n_transitions("id-line"), ==, 1);
+
+        office.is_cut = office.lacks_uplink = true;
+        assert_office_mails(3 * MINUTE, "");
+        office.lacks_uplink = false; /* the office has died meanwhile */
+        assert_office_mails(4 * MINUTE, "DOWN line");
+        office_end();
+}
+
+/* A router that is dead takes the uplink with it. */
+static void test_router_is_the_uplink(void) {
+        begin(1);
+        assert_done(edit("line", "{'target':'192.168.1.1:80'}"));
+        office_play(MINUTE);
+        office.is_cut = office.lacks_uplink = true;
+        assert_office_mails(2 * MINUTE, "DOWN line");
+        office_end();
+}
+
 static void test_dead_device(void) {
         begin(3);
         office.dead_device = "printer";
@@ -104,6 +168,9 @@ static void test_device_stays_down(void) {
 
 /* Each node has its own port, and yet the path does not stand for each host. */
 static void test_dead_tunnel(void) {
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+        _cleanup_(value_unrefp) Value *before = nullptr;
+
         office_begin(3, /* seed= */ 1);
         g_assert_true(check_is_of_each_host(cluster_value(), value_check(cluster_value(), "line")));
         office_add_device("printer", "");
@@ -115,7 +182,12 @@ static void test_dead_tunnel(void) {
         assert_office_mails(70 * SEC, "DOWN printer");
         g_assert_null(strstr(((const Message *) cluster.mails->pdata[0])->body, "dependency"));
 
+        before = value_ref((Value *) cluster_value());
         assert_done(cluster_change(CHANGE_REMOVE, "check", "printer", nullptr));
+        side_effects_warn(before, cluster_value(), warnings);
+        g_assert_cmpuint(warnings->len, ==, 1);
+        g_assert_cmpstr(((const Diagnostic *) warnings->pdata[0])->text, ==,
+                        "without a check behind its line, one dead tunnel now causes DOWN for line");
         office_play(2 * MINUTE);
         g_assert_cmpint(cluster_state("line"), ==, CHECK_DOWN);
         office_end();
@@ -438,6 +510,19 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, nullptr);
         g_test_add_data_func("/core/offices/dead-line/one-node", GUINT_TO_POINTER(1), test_dead_line);
         g_test_add_data_func("/core/offices/dead-line/three-nodes", GUINT_TO_POINTER(3), test_dead_line);
+        g_test_add_data_func("/core/offices/reboot/returns/one-node", GUINT_TO_POINTER(1),
+                        test_tunnel_returns_after_reboot);
+        g_test_add_data_func("/core/offices/reboot/returns/three-nodes", GUINT_TO_POINTER(3),
+                        test_tunnel_returns_after_reboot);
+        g_test_add_data_func("/core/offices/reboot/stays-away/one-node", GUINT_TO_POINTER(1),
+                        test_tunnel_stays_away_after_reboot);
+        g_test_add_data_func("/core/offices/reboot/stays-away/three-nodes", GUINT_TO_POINTER(3),
+                        test_tunnel_stays_away_after_reboot);
+        g_test_add_data_func("/core/offices/own-uplink/silent", GUINT_TO_POINTER(false),
+                        test_only_node_loses_uplink);
+        g_test_add_data_func("/core/offices/own-uplink/refused", GUINT_TO_POINTER(true),
+                        test_only_node_loses_uplink);
+        g_test_add_func("/core/offices/own-uplink/router", test_router_is_the_uplink);
         g_test_add_func("/core/offices/dead-device", test_dead_device);
         g_test_add_func("/core/offices/all-devices-die", test_all_devices_die);
         g_test_add_func("/core/offices/device-dies-behind-dead-line", test_device_dies_behind_dead_line);
