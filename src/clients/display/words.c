@@ -114,14 +114,22 @@ char *check_reason(const CheckInfo *check, usec_t now_realtime) {
         return has_outvoted_failure(check) ? check_outvoted_reason(check, reason) : TAKE_PTR(reason);
 }
 
-static char *join_holds(
-                const CheckInfo *check, usec_t now_realtime, char *(*word)(const HoldInfo *, usec_t)) {
+/* As for the alert that is on duty next week. That reads as if no alert had the outage. */
+static bool is_far_handover(const HoldInfo *hold, usec_t now_realtime) {
+        return hold->kind == HOLD_ESCALATING && hold->only_hours &&
+               usec_sub(hold->until, now_realtime) > USEC_PER_DAY;
+}
+
+static char *join_holds(const CheckInfo *check, usec_t now_realtime, bool for_people) {
         const GPtrArray *holds = check->check.disabled ? NULL : check->holds;
         GString *all = g_string_new(NULL);
 
         FOREACH (const HoldInfo, hold, holds) {
-                g_autofree char *phrase = word(hold, now_realtime);
+                g_autofree char *phrase = for_people ? hold_phrase(hold, now_realtime)
+                                                     : hold_phrase_for_scripts(hold, now_realtime);
 
+                if (for_people && is_far_handover(hold, now_realtime))
+                        continue;
                 g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : "", phrase);
                 if (hold_is_forecast(hold) && text_is_set(hold->reason))
                         g_string_append_printf(all, " (%s)", hold->reason);
@@ -130,11 +138,11 @@ static char *join_holds(
 }
 
 char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
-        return join_holds(check, now_realtime, hold_phrase);
+        return join_holds(check, now_realtime, /* for_people= */ true);
 }
 
 char *check_holds_phrase_for_scripts(const CheckInfo *check, usec_t now_realtime) {
-        return join_holds(check, now_realtime, hold_phrase_for_scripts);
+        return join_holds(check, now_realtime, /* for_people= */ false);
 }
 
 /* ---- nodes ---- */

@@ -151,9 +151,11 @@ static char *result_text(const Digest *digest) {
                 return g_strdup("not observed");
 
         text = g_string_new(incidents);
-        coverage = seconds_coverage(&all);
-        if (availability)
+        if (availability) {
                 g_string_append_printf(text, ", %s%% available", availability);
+                all = digest->totals[DIGEST_PROBED].seconds; /* both shares are of the same checks */
+        }
+        coverage = seconds_coverage(&all);
         if (seconds_lack_a_percent(&all))
                 g_string_append_printf(text, ", %s%% observed", coverage);
         return g_string_free(text, /* free_segment= */ FALSE);

@@ -161,6 +161,22 @@ static void test_ignore_lines(void) {
         }
 }
 
+static void test_next_weeks_turn_is_no_news(void) {
+        HoldInfo hold = { .kind = HOLD_ESCALATING, .name = (char *) "bob", .only_hours = true };
+        g_autoptr(GPtrArray) holds = g_ptr_array_new();
+        const CheckInfo check = { .holds = holds };
+
+        g_ptr_array_add(holds, &hold);
+        hold.until = NOW + 6 * USEC_PER_DAY;
+        assert_text(check_holds_phrase(&check, NOW), "");
+        assert_text(check_holds_phrase_for_scripts(&check, NOW), "DOWN to bob due in 144h");
+        hold.until = NOW + 3 * USEC_PER_HOUR;
+        assert_text(check_holds_phrase(&check, NOW), "message to bob in 3h");
+        hold.until = NOW + 6 * USEC_PER_DAY;
+        hold.kind = HOLD_WAITING; /* no alert has the outage */
+        assert_text(check_holds_phrase(&check, NOW), "message in 144h");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/words/titles", test_titles);
@@ -170,5 +186,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/words/history", test_history_names_each_finding_once);
         g_test_add_func("/words/ignore-lines", test_ignore_lines);
         g_test_add_func("/display/words/only-node", test_the_only_node_is_not_named);
+        g_test_add_func("/display/words/next-weeks-turn", test_next_weeks_turn_is_no_news);
         return g_test_run();
 }

@@ -103,6 +103,17 @@ static void test_shared_incident_is_explained(void) {
                         "1 server had 1 incident.\nSome failed together, which makes 1 incident in all.\n"));
 }
 
+static void test_subject_has_both_shares_of_the_same_checks(void) {
+        _cleanup_(digest_freep) Digest *digest = week();
+        g_autofree char *text = NULL;
+
+        add_check(digest, (Sample){ "blog", .blind = WEEK_SECONDS / 4 });
+        add_check(digest, (Sample){ "web1", .blind = WEEK_SECONDS / 2, .counts_as = DIGEST_SERVER });
+        digest_finish(digest);
+        text = text_of(digest, REPORT_TEXT_MAX_BYTES, /* hides_reasons= */ false);
+        g_assert_nonnull(strstr(text, "100.000% available, 75.000% observed\n"));
+}
+
 static void test_each_server_has_its_cause(void) {
         _cleanup_(digest_freep) Digest *digest = week();
 
@@ -305,6 +316,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/reports/digest/each-check-is-named-once", test_each_check_is_named_once);
         g_test_add_func("/reports/digest/change-of-the-clocks", test_change_of_the_clocks);
         g_test_add_func("/reports/digest/removed-checks", test_removed_checks);
+        g_test_add_func("/reports/digest/shares-of-the-subject",
+                        test_subject_has_both_shares_of_the_same_checks);
         g_test_add_func("/reports/digest/unobserved-time-is-not-up", test_unobserved_time_is_not_up);
         g_test_add_func("/reports/digest/many-checks-stay-short", test_many_checks_stay_short);
         g_test_add_func("/reports/digest/each-server-has-its-cause", test_each_server_has_its_cause);
