@@ -290,6 +290,10 @@ def remove_the_office(hosts: Hosts) -> None:
     for node in hosts.bed.nodes[:3]:
         node.sh("sh acme/remove.sh && ! id office-acme")
         assert not listens(node, 1081) and not node.sh("systemctl --failed --no-legend")
+    office = hosts.nodes["office"]
+    office.sh("sh acme/leave.sh && sh acme/leave.sh && ! id quptime-tunnel")
+    assert not office.sh("systemctl list-units --no-legend --state=active 'quptime-tunnel@*'")
+    assert not office.sh("find /etc -name 'quptime-tunnel*'")
 
 
 def connect_the_branch(hosts: Hosts, page: Page, office: Office, network: str) -> None:
