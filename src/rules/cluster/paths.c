@@ -7,6 +7,8 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "cluster/dependencies.h"
+#include "config/own-host.h"
+#include "model/proxy.h"
 
 const Check *check_path(const Value *value, const Check *check) {
         const Check *path = check_has_path(check) ? dependencies_find(value, check->via) : nullptr;
@@ -61,4 +63,14 @@ bool check_is_path(const Value *value, const Check *path) {
 
 GPtrArray *checks_behind(const Value *value, const Check *path) {
         return find_users(value, path, SIZE_MAX);
+}
+
+/* For a node in a container, that port is not on loopback. But it is the proxy of the checks behind it. */
+bool path_is_tunnel(const Value *value, const Check *path) {
+        g_autoptr(GPtrArray) behind = checks_behind(value, path);
+
+        FOREACH (const Check, check, behind)
+                if (proxy_is_set(check->proxy))
+                        return true;
+        return behind->len > 0 && names_own_host(path->target);
 }

@@ -15,3 +15,5 @@
 [[nodiscard]] bool check_is_path(const Value *value, const Check *path);
 /* Of Check. The caller frees the array. */
 [[nodiscard]] GPtrArray *checks_behind(const Value *value, const Check *path);
+/* Whether the path probes a port that the office has opened on the node's host. */
+[[nodiscard]] bool path_is_tunnel(const Value *value, const Check *path);

@@ -11,9 +11,7 @@
 #include "cluster/paths.h"
 #include "cluster/secret-tries.h"
 #include "cluster/voters.h"
-#include "config/own-host.h"
 #include "core/state.h"
-#include "model/proxy.h"
 #include "verdict/line.h"
 
 constexpr usec_t LOOK_AGAIN_USEC = 2 * USEC_PER_SEC; /* at a target that must fail several times */
@@ -151,17 +149,6 @@ void path_tests_note_return(Core *core, Instant now) {
         core->path_tests->back_at = now.boottime;
 }
 
-/* The office connects through the node's uplink. Another path may be the router that is this uplink, and its
- * failure must count. */
-static bool is_tunnel(const Value *value, const Check *path) {
-        g_autoptr(GPtrArray) behind = checks_behind(value, path);
-
-        FOREACH (const Check, check, behind)
-                if (proxy_is_set(check->proxy))
-                        return true;
-        return names_own_host(path->target);
-}
-
 /* The first failure counts, but the test of the uplink ends before the second round can confirm it. */
 static void test_uplink(Core *core, Instant now, const Check *path, bool is_up, const Observation *result) {
         const bool fails = result->result == OBSERVATION_FAILED;
@@ -180,7 +167,8 @@ void path_tests_judge_path(Core *core, Instant now, const Check *check, Observat
 
         if (!check_is_path(core->value, check))
                 return;
-        if (value_n_voters(core->value) == 1 && is_tunnel(core->value, check)) {
+        /* A tunnel needs the uplink. Another path may be the router of that uplink, whose failure counts. */
+        if (value_n_voters(core->value) == 1 && path_is_tunnel(core->value, check)) {
                 own.lacks_uplink = uplink_lost_since(core->uplink, core->value) > 0;
                 test_uplink(core, now, check, state == CHECK_UP && !own.lacks_uplink, result);
         }

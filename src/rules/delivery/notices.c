@@ -315,6 +315,7 @@ void notices_put_new(const Value *value, Delta *delta, const Alert *alert, Notic
                 return;
         }
         notice_set_link(notice, value);
+        customer_view_hide_tunnels(value, alert, notice);
         customer_view_apply(alert, notice);
         notice_set_zone(notice, alert);
         put_template(value, delta, alert->subject_template, notice->subject_template_hash);

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "wording/customer-view.h"
+#include "cluster/paths.h"
+#include "model/proxy.h"
 
 #include "base/list.h"
 #include "model/document.h"
@@ -88,6 +90,37 @@ void customer_view_hide_former_check(const Alert *alert, const Check *check, Not
         if (check) { /* its reason and its state are another customer's */
                 transition_set_text(item->transition, "", LEVEL_2_1);
                 item_note_clear(item);
+        }
+}
+
+static bool has_answer(const GPtrArray *reasons) {
+        FOREACH (const Reason, reason, reasons)
+                if (reason_says_more(reason, &(Reason){ .kind = REASON_CONNECTION_REFUSED }))
+                        return true;
+        return false;
+}
+
+static void hide_tunnel(const Value *value, const Check *check, Transition *transition) {
+        g_autoptr(GPtrArray) reasons = transition_reasons(transition);
+        const bool has_failed = list_length(reasons) > 0 && transition->to == CHECK_DOWN;
+
+        if (path_is_tunnel(value, check)) {
+                g_clear_pointer(&transition->check->target, g_free);
+                if (has_failed)
+                        transition_set_text(transition, "no connection to the site", LEVEL_2_1);
+        } else if (has_failed && proxy_is_set(check->proxy) && !has_answer(reasons))
+                transition_set_text(transition, "no good answer", LEVEL_2_1);
+}
+
+void customer_view_hide_tunnels(const Value *value, const Alert *alert, Notice *notice) {
+        if (!alert->customer)
+                return;
+
+        FOREACH (NoticeItem, item, notice->items) {
+                const Check *check = value_object(value, RECORD_CHECK, item->transition->check->id);
+
+                if (check)
+                        hide_tunnel(value, check, item->transition);
         }
 }
 

@@ -9,6 +9,7 @@
  *             cannot probe, and each command
  */
 
+#include "cluster/value.h"
 #include "model/alert.h"
 #include "model/notice.h"
 
@@ -23,3 +24,9 @@ void customer_view_apply(const Alert *alert, Notice *notice);
  * longer applies to the check, or that is gone, its UNWATCHED repeats what the DOWN has said. check: the
  * present one, or nullptr */
 void customer_view_hide_former_check(const Alert *alert, const Check *check, NoticeItem *item);
+
+/* A tunnel and a proxy are the provider's means, and their addresses explain nothing to a customer:
+ *
+ *   connection refused, 127.0.0.1:1081                no connection to the site
+ *   proxy 127.0.0.1:1081: cannot reach the server     no good answer */
+void customer_view_hide_tunnels(const Value *value, const Alert *alert, Notice *notice);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/list.h"
 #include "cluster/each-host.h"
 #include "cluster/side-effects.h"
 #include "config/diagnostic.h"
@@ -118,6 +119,39 @@ static void test_router_is_the_uplink(void) {
         office_play(MINUTE);
         office.is_cut = office.lacks_uplink = true;
         assert_office_mails(2 * MINUTE, "DOWN line");
+        office_end();
+}
+
+static void assert_customer_reads(usec_t lasts, const char *subject, const char *words) {
+        assert_office_mails(lasts, subject);
+        FOREACH (const Message, mail, cluster.mails) {
+                g_assert_cmpstr(strstr(mail->body, words) ? words : mail->body, ==, words);
+                g_assert_null(strstr(mail->body, "127.0.0.1"));
+                g_assert_null(strstr(mail->body, "timeout"));
+        }
+}
+
+static void test_customer_reads_nothing_of_the_tunnel(void) {
+        office_begin(3, /* seed= */ 1);
+        office_add_device("printer", ",'proxy':'socks5://127.0.0.1:1081','tags':['acme']");
+        assert_done(edit("line", "{'tags':['acme']}"));
+        assert_done(cluster_change(
+                        CHANGE_EDIT, "alert", "ops", "{'default':false,'customer':true,'tags':['acme']}"));
+        office_play(3 * MINUTE);
+
+        office.dead_device = "printer";
+        assert_customer_reads(2 * MINUTE, "DOWN printer", "no good answer");
+        office.dead_device = nullptr;
+        assert_customer_reads(2 * MINUTE, "RECOVERED printer", "printer.lan");
+        office.is_cut = true;
+        assert_customer_reads(2 * MINUTE, "DOWN line", "no connection to the site");
+        office.is_cut = false;
+        assert_customer_reads(2 * MINUTE, "RECOVERED line", "was down");
+
+        office.dead_device = "printer";
+        office.answers = REASON_WRONG_ANSWER;
+        office_play(15 * MINUTE);
+        assert_mail_says(cluster.mails->len - 1, "a bad answer");
         office_end();
 }
 
@@ -523,6 +557,7 @@ int main(int argc, char **argv) {
         g_test_add_data_func("/core/offices/own-uplink/refused", GUINT_TO_POINTER(true),
                         test_only_node_loses_uplink);
         g_test_add_func("/core/offices/own-uplink/router", test_router_is_the_uplink);
+        g_test_add_func("/core/offices/customer", test_customer_reads_nothing_of_the_tunnel);
         g_test_add_func("/core/offices/dead-device", test_dead_device);
         g_test_add_func("/core/offices/all-devices-die", test_all_devices_die);
         g_test_add_func("/core/offices/device-dies-behind-dead-line", test_device_dies_behind_dead_line);
