@@ -216,7 +216,8 @@ void probing_follow_states(Core *core, const Value *before, Instant now) {
 static void follow_uplink(Core *core, usec_t lost_since, Instant now) {
         if (lost_since == 0 || uplink_lost_since(core->uplink, core->value) > 0)
                 return;
-        notifier_set_offline(core->notifier, usec_sub(now.realtime, now.boottime - lost_since), now.realtime);
+        notifier_set_offline(
+                        core->notifier, usec_sub(now.realtime, now.boottime - lost_since), now.realtime);
         path_tests_note_return(core, now);
 }
 
