@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Eighty databases freeze at once, so their probes need more programs than a node may run. Each node has the
- * real queue. With --verbose, the test prints the delays that docs/probes.md states. */
+ * real queue. With --verbose, the test prints the delays. */
 
 #include "cluster.h"
 #include "model/kinds.h"
