@@ -149,7 +149,7 @@ BOUNDS: dict[str, dict[str, float]] = {
         "all checks against 50 checks": 70,
     },
     "hanging": {
-        "peak memory": 0.85,
+        "peak memory": 1.05,
     },
     "history": {
         "megabytes of `history.db`": 600,

@@ -146,7 +146,6 @@ SAME_RESULT: dict[str, Step] = {
     "API: unacknowledge": call("POST", "unacknowledge", {"tags": ["shop+prod"]}),
     "API: start a window": call("PUT", "maintenance/job", {"tags": ["shop+prod"], "duration": "15m"}),
     "API: remove the window": call("DELETE", "maintenance/job"),
-    "page: History": show("history", "broken-"),
     "page: a check with its voters": show("checks/broken-1", "refused"),
     "page: the tokens": show("settings", "deploy"),
     "page: the alerts": leave_the_view,
@@ -159,6 +158,8 @@ OF_TAG: dict[str, Step] = {
 # These read or list every check. The change of an alert looks for checks that are left without one.
 ALL_CHECKS: dict[str, Step] = {
     "`history --timeline`": quctl("history --timeline"),
+    "page: History": show("history", "broken-"),
+    "page: the alerts again": leave_the_view,
     "`check private`": quctl("check private"),
     "`/metrics`": visit("{site.metrics}"),
     "`alert add --customer`": quctl("alert add webhook client --url={site.url} --tags=shop+prod --customer"),
