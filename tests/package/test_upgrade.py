@@ -17,6 +17,7 @@ import urllib.request
 from packages import (LAST_RELEASE, MAIL, NEW, RELEASE_BEFORE_LAST, WORLD, booted, build, form_cluster, harness,
                       install, wait_for)
 from page import Page
+from pipeline import Pipeline
 
 PACKAGES = ("quptime", "quptime-http")
 NOTE = "We are working on it."
@@ -269,14 +270,18 @@ def test_upgrade_during_an_outage():
 
             master.quctl("backup", "/root/quptime.backup")
             waiting = {peer["node_id"]: peer["name"] for peer in master.status()["peers"]}
-            for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
-                shop.upgrade(node, failing)
-                del waiting[node.node_id]
-                wait_for(f"doctor names {waiting}", lambda: awaited_nodes(first) == {*waiting.values()}, 60, every=1)
-                shop.all_pages_have(old_ids)
-                shop.all_have_the_mark()
-                shop.servers["app"].report_to_each_node()
-                shop.assert_acknowledged()
+            pipeline = Pipeline([master, first, last])
+            with pipeline.running():
+                for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
+                    shop.upgrade(node, failing)
+                    del waiting[node.node_id]
+                    wait_for(f"doctor names {waiting}", lambda: awaited_nodes(first) == {*waiting.values()}, 60,
+                             every=1)
+                    shop.all_pages_have(old_ids)
+                    shop.all_have_the_mark()
+                    shop.servers["app"].report_to_each_node()
+                    shop.assert_acknowledged()
+            pipeline.assert_that_all_nodes_have_its_checks()
             shop.servers["app"].upgrade()
             assert any("/mnt is full" in mail.text for mail in shop.smtp.mails)
             time.sleep(CHIEF_DELAY + 45)  # an escalation would arrive 30 s after the delay
