@@ -17,13 +17,18 @@ def released_places() -> list[str]:
     return [place for page, *anchors in lines for place in (page, *(f"{page}/{anchor}" for anchor in anchors))]
 
 
+def title_of(page: str, released: list[str]) -> str:
+    """The first anchor of the page, or "" if it has none."""
+    return next((place.partition("/")[2] for place in released if place.startswith(f"{page}/")), "")
+
+
 def with_released_places(manual: str, released: list[str]) -> str:
     present = set(re.findall(r'<\w+ id="([^"]+)"', manual))
     new = present - set(released)
-    for number, place in enumerate(released):
+    for place in released:
         if place not in present:
             page, _, anchor = place.partition("/")
-            anchor = anchor or "".join(released[number + 1:number + 2]).partition(f"{page}/")[2]
+            anchor = anchor or title_of(page, released)
             moved = [one for one in new if anchor and one.endswith(f"/{anchor}") and "." not in one]  # "." is in man/
             target = moved[0] if len(moved) == 1 else page if page in present else "contents"
             manual = re.sub(rf'<\w+ id="{re.escape(target)}">', rf'\g<0><span id="{place}"></span>', manual, count=1)

@@ -125,11 +125,12 @@ static char *join_holds(const CheckInfo *check, usec_t now_realtime, bool for_pe
         GString *all = g_string_new(NULL);
 
         FOREACH (const HoldInfo, hold, holds) {
-                g_autofree char *phrase = for_people ? hold_phrase(hold, now_realtime)
-                                                     : hold_phrase_for_scripts(hold, now_realtime);
+                g_autofree char *phrase = NULL;
 
                 if (for_people && is_far_handover(hold, now_realtime))
                         continue;
+                phrase = for_people ? hold_phrase(hold, now_realtime)
+                                    : hold_phrase_for_scripts(hold, now_realtime);
                 g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : "", phrase);
                 if (hold_is_forecast(hold) && text_is_set(hold->reason))
                         g_string_append_printf(all, " (%s)", hold->reason);

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "cluster/side-effects.h"
-#include "cluster/each-host.h"
-#include "cluster/paths.h"
 
 #include <glib.h>
 #include <string.h>
@@ -13,11 +11,13 @@
 #include "base/url-login.h"
 #include "cluster/beat-url.h"
 #include "cluster/dependencies.h"
+#include "cluster/each-host.h"
 #include "cluster/hosts.h"
 #include "cluster/leftovers.h"
 #include "cluster/lost-addresses.h"
 #include "cluster/owned-fields.h"
 #include "cluster/page-checks.h"
+#include "cluster/paths.h"
 #include "cluster/second-checks.h"
 #include "config/diagnostic.h"
 #include "config/own-host.h"

@@ -161,12 +161,14 @@ static void test_uplink(Core *core, Instant now, const Check *path, bool is_up, 
 }
 
 void path_tests_judge_path(Core *core, Instant now, const Check *check, Observation *result) {
-        const CheckStatus *status = value_object(core->value, RECORD_STATUS, check->id);
-        const CheckState state = status ? status->state : CHECK_UNKNOWN;
         OwnEnd own = { .now = now.boottime, .back_at = core->path_tests->back_at };
+        const CheckStatus *status;
+        CheckState state;
 
         if (!check_is_path(core->value, check))
                 return;
+        status = value_object(core->value, RECORD_STATUS, check->id);
+        state = status ? status->state : CHECK_UNKNOWN;
         /* A tunnel needs the uplink. Another path may be the router of that uplink, whose failure counts. */
         if (value_n_voters(core->value) == 1 && path_is_tunnel(core->value, check)) {
                 own.lacks_uplink = uplink_lost_since(core->uplink, core->value) > 0;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "wording/customer-view.h"
-#include "cluster/paths.h"
-#include "model/proxy.h"
 
 #include "base/list.h"
+#include "cluster/paths.h"
 #include "model/document.h"
 #include "model/item-note.h"
 #include "model/level.h"
+#include "model/proxy.h"
 #include "model/reason.h"
 
 /* The notes about the provider's own work. */
